@@ -14,6 +14,7 @@
 #    tolerate it are drained.
 
 - operation:
+    planner: configure
     danger: disruptive
     warning: Components whose settings have changed restart, and some settings require a drain.
     needs_one_ca: true
@@ -30,48 +31,6 @@
         name: settings
         tasks_from: recover
 
-- name: Compare the nodes with the inventory
-  hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"
-  any_errors_fatal: true
-  check_mode: true
-  tasks:
-    - name: Check that the settings can be applied
-      import_role:
-        name: settings
-        tasks_from: check
-
-    - name: Check that containerd can get its settings
-      import_role:
-        name: containerd
-        tasks_from: check
-
-- name: Find the nodes that get a NoExecute taint
-  hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"
-  any_errors_fatal: true
-  check_mode: true
-  tasks:
-    - name: Check that their pods can be drained
-      import_role:
-        name: node_settings
-        tasks_from: check
-
-- name: Find the nodes that need a change
-  hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"
-  check_mode: true
-  roles:
-    - role: survey
-      survey_due: "{{ settings_node.outdated or (containerd_node.joined and containerd_node.due) }}"
-
-- name: Check that nothing would stop the rollout
-  hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"
-  any_errors_fatal: true
-  roles:
-    - role: rollout_check
-      rollout_check_drains: "{{ settings_node.evicts or (containerd_node.joined and containerd_node.restarts and containerd_node.evicts) }}"
-      rollout_check_restarts_kubelet: "{{ 'kubelet' in settings_node.due }}"
-      rollout_check_stops_api: "{{ 'kube-apiserver' in settings_node.due }}"
-      rollout_check_stops_etcd: "{{ 'etcd' in settings_node.due or (containerd_node.joined and containerd_node.restarts) }}"
-
 - name: Download containerd
   hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"
   any_errors_fatal: true
@@ -82,14 +41,22 @@
         tasks_from: maintenance
 
     - name: Download a new version of containerd to every node
-      import_role:
-        name: containerd
-        tasks_from: fetch
+      when: hlb_visit is defined
+      block:
+        - name: Compare containerd with the inventory
+          import_role:
+            name: containerd
+            tasks_from: check
+
+        - name: Get its programs
+          import_role:
+            name: containerd
+            tasks_from: fetch
 
 - name: Configure the control planes
   hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}:&control_plane"
   rolling:
-    when: survey_visit
+    when: hlb_visit is defined
     batch: 1
   pre_tasks: &containerd
     - name: Configure containerd
@@ -112,9 +79,9 @@
 - name: Configure the workers
   hosts: "{{ hlb_cluster.patterns.workers_not_skipped }}"
   rolling:
-    when: survey_visit
+    when: hlb_visit is defined
     batch: [1, "{{ hlb_cluster.worker_batch }}"]
-    zone: "{{ rollout_check_own_zone | default(survey_host.zone) }}"
+    zone: "{{ hlb_visit.zone }}"
   pre_tasks: *containerd
   roles:
     - settings
@@ -131,7 +98,7 @@
 - name: Set the NoExecute taints
   hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"
   rolling:
-    when: node_settings_drains
+    when: inventory_hostname in hlb_plan.taints.hosts
     batch: 1
   tasks:
     - name: Drain and taint the node

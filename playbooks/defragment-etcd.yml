@@ -55,7 +55,9 @@
 
     - name: Check that the API stays available
       rollout_check:
-        hosts: [{node: "{{ hlb_node }}", stops_etcd: true}]
+        nodes: "{{ ansible_play_hosts | map('extract', hostvars, 'hlb_node') | list }}"
+        stops_etcd: true
+      run_once: true
       when: defragment_due and defragment_guarded and hlb_cluster.control_planes | length < 3
 
     - name: Record whether the member leads

@@ -4,23 +4,12 @@
 #   hlb play drain-node.yml -i inventory --limit worker1
 
 - operation:
+    planner: drain
     danger: disruptive
     warning: A drain evicts the pods of these nodes, and leaves the nodes cordoned.
     during_upgrade: true
     hosts: named
     despite: [host/unreachable, node/not-ready, pods/no-network, pods/no-dns]
-
-- name: Check the drain
-  hosts: "{{ hlb_cluster.patterns.nodes }}"
-  check_mode: true
-  tasks:
-    - name: List the obstacles and the workloads
-      import_role:
-        name: rollout_check
-        tasks_from: judge
-      vars:
-        rollout_check_drains: true
-        maintenance_afterwards: cordoned
 
 - name: Drain the nodes
   hosts: "{{ hlb_cluster.patterns.nodes }}"

@@ -12,6 +12,7 @@
 # After an interrupted run, run it again. Then take the host out of the inventory.
 
 - operation:
+    planner: removal
     danger: irreversible
     warning: These control planes leave etcd and are reset.
     during_upgrade: true
@@ -39,12 +40,12 @@
       check_mode: true
       changed_when: false
 
-- name: Check that nothing would stop the drain
+- name: Check the hosts to remove
   hosts: leaving
   check_mode: true
   any_errors_fatal: true
   tasks:
-    - name: Look for pods that block the drain
+    - name: Check the Node and the encryption keys
       import_role:
         name: remove_node
         tasks_from: check

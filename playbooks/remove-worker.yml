@@ -7,6 +7,7 @@
 # After an interrupted run, run it again. Then take the host out of the inventory.
 
 - operation:
+    planner: removal
     danger: irreversible
     warning: These workers are drained and reset, and their Nodes are deleted.
     during_upgrade: true
@@ -19,12 +20,12 @@
   roles:
     - mark_for_removal
 
-- name: Check that nothing would stop the drain
+- name: Check the hosts to remove
   hosts: leaving
   check_mode: true
   any_errors_fatal: true
   tasks:
-    - name: Look for pods that block the drain
+    - name: Check the Node and the encryption keys
       import_role:
         name: remove_node
         tasks_from: check

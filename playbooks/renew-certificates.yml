@@ -5,6 +5,7 @@
 #   hlb play renew-certificates.yml -i inventory -e renew_within=180
 
 - operation:
+    planner: renew
     danger: disruptive
     warning: Control planes restart one at a time.
     during_upgrade: true
@@ -24,22 +25,15 @@
         name: certificates
         tasks_from: expired
 
-- name: Find the control planes whose certificates expire soon
-  hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}:&control_plane"
-  check_mode: true
-  any_errors_fatal: true
-  roles:
-    - role: survey
-      survey_operation: renew_certificates
-      survey_all: "{{ restart_all | default(false) }}"
-    - role: rollout_check
-      rollout_check_stops_etcd: "{{ survey_plan.due | default(false) }}"
-
 - name: Renew the certificates of the control planes
   hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}:&control_plane"
   rolling:
-    when: survey_visit
+    when: hlb_visit is defined
     batch: 1
   roles:
-    - role: certificates
-      certificates_renew: true
+    - role: maintenance
+      maintenance_due: "{{ hlb_visit.due }}"
+      maintenance_operation: ../certificates/tasks/operation.yml
+      maintenance_evicts: false
+      # Only the renewal shows whether etcd restarts.
+      maintenance_stops_etcd: false

@@ -13,6 +13,7 @@
 # After an interrupted run, run it again. Then take the old host out of the inventory.
 
 - operation:
+    planner: removal
     danger: irreversible
     warning: These control planes leave etcd and are reset.
     joins: control_plane
@@ -28,12 +29,12 @@
   roles:
     - mark_for_removal
 
-- name: Check that nothing would stop the drain
+- name: Check the hosts to remove
   hosts: leaving
   check_mode: true
   any_errors_fatal: true
   tasks:
-    - name: Look for pods that block the drain
+    - name: Check the Node and the encryption keys
       import_role:
         name: remove_node
         tasks_from: check

@@ -9,6 +9,7 @@
 # If no API server is ready, all components of all control planes restart at once.
 
 - operation:
+    planner: restart
     danger: disruptive
     warning: Control planes restart one at a time.
     during_upgrade: true
@@ -17,45 +18,19 @@
     inputs:
       restart_all: { type: bool, description: Whether all components of the control plane restart }
 
-- name: Find the control planes that need a restart
-  hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}:&control_plane"
-  check_mode: true
-  any_errors_fatal: true
-  roles:
-    - role: survey
-      survey_operation: "{{ '' if hlb_survey.is_down else 'restart' }}"
-      survey_all: "{{ restart_all | default(false) }}"
-    - role: rollout_check
-      rollout_check_stops_api: "{{ 'kube-apiserver' in survey_plan.components | default([]) }}"
-      rollout_check_stops_etcd: "{{ 'etcd' in survey_plan.components | default([]) }}"
-      when: not hlb_survey.is_down
-  tasks:
-    - name: Mark the control planes of a cluster that is down
-      group_by:
-        key: restarting_at_once
-      changed_when: false
-      when: hlb_survey.is_down and inventory_hostname in hlb_survey.joined
-
-    - name: Announce their restart
-      debug:
-        msg: No API server is ready, so all control planes restart at once
-      run_once: true
-      when: hlb_survey.is_down
-
-# The guards would find no API server to protect, and each member of etcd needs the others for its quorum.
 - name: Restart a cluster that is down
-  hosts: "{{ 'restarting_at_once' if 'restarting_at_once' in groups else '!all' }}"
-  tasks:
-    - name: Restart all components
-      apiserver_restart:
-        component: "{{ (['etcd'] if hlb_node.runs_etcd else []) + ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'] }}"
-        timeout: "{{ hlb_cluster.return_seconds }}"
+  hosts: "{{ hlb_plan.hosts if hlb_plan.at_once | default(false) and hlb_plan.hosts else '!all' }}"
+  roles:
+    - restart
 
 - name: Restart the control planes
   hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}:&control_plane"
   rolling:
-    when: survey_visit and not hlb_survey.is_down
+    when: hlb_visit is defined and not hlb_plan.at_once
     batch: 1
   roles:
-    - role: certificates
-      certificates_renew: false
+    - role: maintenance
+      maintenance_due: "{{ hlb_visit.due }}"
+      maintenance_operation: ../restart/tasks/main.yml
+      maintenance_evicts: false
+      maintenance_stops_etcd: "{{ hlb_visit.stops_etcd }}"

@@ -12,6 +12,7 @@
 # same CA. The CAs of etcd and of the front proxy, and the key of the service accounts, stay.
 
 - operation:
+    planner: rotate-ca
     danger: irreversible
     warning: Every kubeconfig with a certificate of the present CA stops working.
     hosts: all
@@ -20,16 +21,6 @@
     despite: [kubelet/down, host/unreadable, pods/no-network]
     inputs:
       keep_pods_in: { description: The namespaces whose pods hlb does not restart }
-
-- name: Find the control planes that an interrupted run has left out of service
-  hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}:&control_plane"
-  check_mode: true
-  any_errors_fatal: true
-  roles:
-    - role: survey
-      survey_due: true
-    - role: rollout_check
-      rollout_check_stops_api: true
 
 - name: Decide whether the rotation begins or continues
   hosts: "{{ hlb_cluster.patterns.nodes_and_balancers }}"

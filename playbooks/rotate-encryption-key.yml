@@ -14,6 +14,7 @@
 # run, run it again: it continues with the same key.
 
 - operation:
+    planner: rotate-encryption-key
     danger: disruptive
     warning: All Secrets are rewritten, and earlier plain snapshots become unreadable.
     needs_one_ca: true
@@ -30,19 +31,6 @@
       import_role:
         name: encryption
         tasks_from: decide
-
-    - name: Read the survey
-      import_role:
-        name: survey
-
-    # configure.yml sees that the API servers must restart only after the file of the keys was written.
-    - name: Check that the API servers can restart
-      import_role:
-        name: rollout_check
-      vars:
-        rollout_check_stops_api: true
-        rollout_check_stops_etcd: "{{ encryption_plan.was_plain }}"
-      when: encryption_plan.needs_flags
 
 - name: Add the new key to every API server
   hosts: control_plane

@@ -17,6 +17,7 @@
 # After an interrupted run, run it again: it skips upgraded nodes. Then set "kubernetes_version" in the inventory.
 
 - operation:
+    planner: upgrade
     danger: disruptive
     warning: Nodes are drained and upgraded. There is no way back to the old minor version.
     during_upgrade: true
@@ -26,21 +27,6 @@
     despite: [kubelet/down, host/unreadable, pods/no-network]
     inputs:
       finish: { type: bool, description: "Whether to finish a reversible upgrade, which then cannot be undone" }
-
-- name: Check the upgrade
-  hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"
-  check_mode: true
-  any_errors_fatal: true
-  roles:
-    - role: survey
-      survey_operation: upgrade
-  tasks:
-    - name: Check all nodes and all steps
-      import_role:
-        name: upgrade
-        tasks_from: check
-      vars:
-        upgrade_direction: "{{ 'finish' if finish | default(false) | bool else 'upgrade' }}"
 
 - name: Begin the upgrade
   hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"
@@ -65,7 +51,7 @@
 
         - name: Leave the node out of the rollouts
           set_fact:
-            survey_visit: false
+            upgrade_has_ended: true
 
 - name: Save a backup
   import_playbook: etcd-snapshot.yml
@@ -79,7 +65,7 @@
       import_role:
         name: upgrade
         tasks_from: download
-      when: survey_visit
+      when: hlb_visit is defined and not ansible_check_mode
 
     # The inventory still has the newer version, so "hlb apply" would upgrade again after an interruption.
     - name: Record a downgrade as open
@@ -87,13 +73,17 @@
         name: open_operation
       vars:
         open_operation_record: {kind: downgrade, version: "{{ hlb_cluster.kubernetes_version }}"}
-      when: survey_visit and hlb_node.is_control_plane and hlb_cluster.kubernetes_version is version(hlb_survey.api.version.value, '<')
+      when:
+        - hlb_visit is defined and hlb_node.is_control_plane and not ansible_check_mode
+        - hlb_cluster.kubernetes_version is version(hlb_survey.api.version.value, '<')
 
 # All members need it before the first one gets the next series.
 - name: Give etcd the patch release that its next series requires
   hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}:&control_plane"
   rolling:
-    when: survey_visit and upgrade_route.etcd.hosts | length > 0 and (inventory_hostname in upgrade_route.etcd.hosts or survey_host.out_of_service)
+    when:
+      - &is_visited hlb_visit is defined and upgrade_has_ended is not defined
+      - hlb_visit.upgrade.patches_etcd or (hlb_plan.upgrade.etcd_image != '' and hlb_visit.upgrade.was_out_of_service)
     batch: 1
   tasks:
     - name: Update etcd
@@ -104,7 +94,7 @@
 - name: Upgrade the control planes
   hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}:&control_plane"
   rolling:
-    when: survey_visit
+    when: *is_visited
     batch: 1
   roles:
     - upgrade
@@ -129,9 +119,9 @@
 - name: Upgrade the workers
   hosts: "{{ hlb_cluster.patterns.workers_not_skipped }}"
   rolling:
-    when: survey_visit
+    when: *is_visited
     batch: [1, "{{ hlb_cluster.worker_batch }}"]
-    zone: "{{ rollout_check_own_zone | default(survey_host.zone) }}"
+    zone: "{{ hlb_visit.zone }}"
   roles:
     - upgrade
 

@@ -78,5 +78,4 @@ export { default as port_findings } from './network/steps/port_findings.ts';
 export { default as rollout_check } from './operations/steps/rollout_check.ts';
 export { default as static_pod } from './control-plane/modules/static_pod.ts';
 export { default as upgrade_step } from './upgrade/steps/upgrade_step.ts';
-export { default as upgrade_steps } from './upgrade/steps/upgrade_steps.ts';
 export { default as workloads } from './workloads/steps/workloads.ts';

@@ -237,6 +237,21 @@ const HandlerNotRun = fields({
 });
 export type HandlerNotRun = z.output<typeof HandlerNotRun>;
 
+/** What an operation will do, or why it is refused. It comes before the confirmation and before the tasks. */
+const OperationPlan = fields({
+  type: z.literal('operation-plan'),
+  at: time,
+  /** The file name of the playbook. */
+  operation: text,
+  /** Each has the `host` and its work. */
+  visits: z.array(json).readonly(),
+  /** Each has `kind`, `host` and `reason`. What refuses the operation also has a `code`. */
+  findings: z.array(json).readonly(),
+  /** The plan in lines; empty if the operation is refused. */
+  report: texts,
+});
+export type OperationPlan = z.output<typeof OperationPlan>;
+
 const Warning = fields({
   type: z.literal('warning'),
   /** Set if the problem ended the run or a rollout. */
@@ -294,6 +309,7 @@ export const Event = z.discriminatedUnion('type', [
   ApiBackends,
   ApiRequests,
   HandlerNotRun,
+  OperationPlan,
   Warning,
   RunEnd,
 ]);

@@ -29,6 +29,7 @@ export function createRedactEvent(redactor: Redactor, isPublic: (host: string) =
     const redacted = redactor.json(value);
     return isJsonObject(redacted) ? redacted : {};
   };
+  const results = (all: readonly JsonObject[]): readonly JsonObject[] => all.map(result);
 
   const failure: Rules<Failure> = {
     message: text,
@@ -93,6 +94,8 @@ export function createRedactEvent(redactor: Redactor, isPublic: (host: string) =
         );
       case 'handler-not-run':
         return apply({ playId: generated, name: text, hosts, place }, event);
+      case 'operation-plan':
+        return apply({ operation: text, visits: results, findings: results, report: texts }, event);
       case 'warning':
         return apply({ message: text, place }, event);
       case 'run-end':

@@ -35,6 +35,8 @@ export interface RunContext {
   subject?: { readonly cluster: string; readonly version: string };
   /** The value of `hlb_survey`, which the gate sets before each operation. */
   survey?: Value;
+  /** The values of `hlb_plan`, and by host of `hlb_visit`. The gate sets them for an operation with a planner. */
+  plan?: { readonly work: Value; readonly visits: ReadonlyMap<string, Value> } | undefined;
   /** The versions of the steps that have ended. */
   readonly finishedSteps: Set<string>;
   /** Reads the inventory again and repeats the changes of add_host and group_by on it. */

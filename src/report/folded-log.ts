@@ -1,4 +1,4 @@
-import type { BatchStart, Event, GuardVerdict, TaskStart } from '../core/events.ts';
+import type { BatchStart, Event, GuardVerdict, OperationPlan, TaskStart } from '../core/events.ts';
 import type { Paint } from '../core/paint.ts';
 import { placeText } from '../core/source.ts';
 import { counted, inOrder, someNames } from './counted.ts';
@@ -6,7 +6,7 @@ import { elapsedText } from './duration.ts';
 import type { FailureGroup } from './failures.ts';
 import { failureText } from './failure-text.ts';
 import { outcomeLooks, shownOutcome } from './outcomes.ts';
-import { printable } from '../core/printable.ts';
+import { printable, printableLines } from '../core/printable.ts';
 import { wrapped } from '../core/wrapped.ts';
 import { rowDetails, rowText, taskName } from './row-text.ts';
 import { createTaskRows, type TaskRow } from './task-rows.ts';
@@ -102,8 +102,12 @@ export function runLines(event: Event, paint: Paint): readonly string[] {
     return wrapped(paint('dim', text), '  ', paint);
   }
   if (event.type === 'guard-verdict') return verdictText(event, paint);
+  if (event.type === 'operation-plan') return planLines(event, paint);
   return event.type === 'warning' ? warningText(event, paint) : [];
 }
+
+export const planLines = ({ report }: OperationPlan, paint: Paint): readonly string[] =>
+  report.flatMap(printableLines).flatMap((line) => wrapped(line, '  ', paint));
 
 export function batchHeading({ index, total, hosts, note }: BatchStart, paint: Paint): string {
   const why = note === undefined ? '' : ` (${printable(note)})`;

@@ -8,7 +8,7 @@ import { wrapped } from '../core/wrapped.ts';
 import { durationText, elapsedText } from './duration.ts';
 import { failureText } from './failure-text.ts';
 import { createFailures, type FailureGroup } from './failures.ts';
-import { verdictText } from './folded-log.ts';
+import { planLines, verdictText } from './folded-log.ts';
 import type { Log, LogOptions } from './log.ts';
 import { createRecap, type Recap } from './recap.ts';
 import { marginText, probeText } from './recap-text.ts';
@@ -64,6 +64,7 @@ export function createPhaseLog({ paint, command }: Omit<LogOptions, 'verbosity'>
       return [...begin(doing.text), ...(isCheck ? ['Dry run: nothing is changed'] : [])];
     }
     if (event.type === 'play-start') return [...endBatch(event.at), paint('bold', heading(event))];
+    if (event.type === 'operation-plan') return [...endBatch(event.at), ...planLines(event, paint)];
     if (event.type === 'batch-start') {
       const ended = endBatch(event.at);
       batch = { ...event, changes: 0 };

@@ -134,6 +134,7 @@ export function createTaskRows(): TaskRows {
         case 'api-backends':
         case 'api-requests':
         case 'handler-not-run':
+        case 'operation-plan':
         case 'warning':
           return [];
         default:

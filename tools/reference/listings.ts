@@ -1,4 +1,4 @@
-import { allowableCodes, faults, risks } from '../../src/cluster/model/finding-codes.ts';
+import { allowableCodes, faults, obstacles, risks } from '../../src/cluster/model/finding-codes.ts';
 import { exitCodes } from '../../src/core/exit-codes.ts';
 import { filters } from '../../src/language/expr/filters/registry.ts';
 import { functions } from '../../src/language/expr/globals.ts';
@@ -103,7 +103,7 @@ const meanings: Readonly<Record<keyof typeof exitCodes, string>> = {
 };
 
 function findingsPage(): Page {
-  const rows = Object.entries({ ...faults, ...risks }).map(([code, meaning]) => [
+  const rows = Object.entries({ ...faults, ...risks, ...obstacles }).map(([code, meaning]) => [
     `\`${code}\``,
     meaning,
     allowableCodes.includes(code) ? 'yes' : 'no',

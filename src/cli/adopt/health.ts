@@ -2,18 +2,19 @@ import { type Draft, firstDraft, modelsOf, withEntries } from '../../cluster/ado
 import type { FoundCluster } from '../../cluster/adoption/found.ts';
 import type { Entry } from '../../cluster/kubeadm-config/fields.ts';
 import { MachineState } from '../../cluster/model/machine/state.ts';
-import { findingTexts, judgeMachines } from '../../cluster/machine/rules/judge.ts';
-import { judgeRollout } from '../../cluster/operations/rollout.ts';
+import { judgeMachines } from '../../cluster/machine/rules/judge.ts';
+import { allowancesOf } from '../../cluster/model/allowances.ts';
+import { findingTexts } from '../../cluster/model/finding-text.ts';
+import { judgeDisruption } from '../../cluster/operations/disruption.ts';
 import { type Answer, type Certificates, type ClusterState, unanswered } from '../../cluster/model/snapshot.ts';
 import { releases, versionIn } from '../../cluster/model/versions.ts';
 import type { JsonObject } from '../../core/value.ts';
 import { serversThrough } from '../../cluster/balancer/used-endpoint.ts';
 import machineInfo from '../../cluster/machine/steps/machine_info.ts';
-import { requestedOf, requestedQuery } from '../../cluster/operations/steps/rollout_check/api-servers.ts';
-import { endpointQueries, waysOfHost } from '../../cluster/operations/steps/rollout_check/endpoint.ts';
-import { type Ask, queriesOf, readCluster, readWith } from '../../cluster/workloads/host/workloads.ts';
+import { disruptionReading } from '../../cluster/operations/host/disruption.ts';
+import { endpointQueries, waysOfHost } from '../../cluster/operations/host/endpoint.ts';
 import { survey } from '../gate/survey.ts';
-import { ask, questionsOf } from '../read-only/ask.ts';
+import { ask, questionsIn, questionsOf } from '../read-only/ask.ts';
 import type { Hosts } from './import.ts';
 import { etcdSize } from './installation.ts';
 
@@ -80,29 +81,21 @@ export async function healthOf(
     read: (seen) => waysOfHost(cluster, seen),
   });
   const ways = asked.ok ? asked.value : [];
-  const workloads = (from: Ask) => ({ ...readCluster(from, [], now()), afterwards: 'returns', now: now() }) as const;
-  const rollout = await ask(contact.shell, {
-    observe: (seen) => [...queriesOf(seen, workloads), ...cluster.api_servers.map(requestedQuery)],
-    read: (seen) =>
-      judgeRollout({
-        cluster,
-        hosts: [...nodes.values()].map((node) => ({
-          node,
-          drains: true,
-          stops_api: true,
-          stops_etcd: true,
-          results: [],
-        })),
-        api,
-        steps: [next],
-        hasBegun: false,
-        workload: readWith(seen, workloads),
-        requested: new Map(cluster.api_servers.map((server) => [server.name, requestedOf(server, seen)])),
-        abrupt: [],
-        // The section on failures has these.
-        ways: [],
-      }).obstacles,
-  });
+  const upgrade = disruptionReading(cluster, { drains: true, stops: true, upgrades: true });
+  const rollout = await ask(contact.shell, questionsIn(upgrade, contact.node.name, now()));
+  const visited = [...nodes.values()].map((node) => ({ node, evicts: true, stops_api: true, stops_etcd: true }));
+  // The section on failures has the ways to the API.
+  const view = {
+    cluster,
+    hosts: visited,
+    api,
+    steps: [next],
+    hasBegun: false,
+    afterwards: 'returns',
+    ways: [],
+  } as const;
+  const ofRollout = rollout.ok ? judgeDisruption({ ...rollout.value, ...view }).obstacles : [];
+  const isAllowed = allowancesOf(cluster, [...nodes.values()]);
   const size = await ask(contact.shell, etcdSize);
   const refusals = judgeMachines(cluster, machines.flat(), 'upgrade', now()).filter(({ refuses }) => refuses);
   return {
@@ -115,7 +108,8 @@ export async function healthOf(
     next,
     obstacles: [
       ...findingTexts(refusals),
-      ...(rollout.ok ? rollout.value : [`hlb could not check the workloads: ${rollout.error.message}`]),
+      ...findingTexts(ofRollout.filter((one) => !isAllowed(one))),
+      ...(rollout.ok ? [] : [`hlb could not check the workloads: ${rollout.error.message}`]),
       ...unchecked,
     ],
   };

@@ -1,10 +1,11 @@
 import { z } from 'zod';
+import { refusalText } from '../../cluster/model/finding-text.ts';
 import { changesWhatGuardsCount } from '../../cluster/rules/order.ts';
 import type { Judged } from '../../cluster/rules/judge.ts';
 import { hasErrors } from '../../core/diagnostic.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
-import type { Failure } from '../../core/failure.ts';
 import type { Redactor } from '../../core/redact.ts';
+import type { RunContext } from '../../engine/context.ts';
 import { runPlay } from '../../engine/flow/play.ts';
 import { run } from '../../engine/flow/run.ts';
 import { createRunContext } from '../../engine/flow/run-context.ts';
@@ -64,7 +65,7 @@ export async function findDue(
   const limit = options.limit === undefined ? undefined : limitHosts(options.limit, input.inventory);
   const only = limit && new Set(limit.hosts);
   const setting = { input, diagnostics: limit?.diagnostics ?? [], options, passwords: known, system };
-  const code = await readOnlyRun(setting, async ({ run: context, gate, addSurvey, lastSurvey, passwords, refuse }) => {
+  const code = await readOnlyRun(setting, async ({ run: context, gate, preparer, lastSurvey, passwords, refuse }) => {
     const usual = { ...context.options, controller: { ...context.options.controller, ...limits } };
     const reads = options.binds && collectPlanInputs(usual, input, options, options.binds.file);
     const runOptions = reads?.options ?? usual;
@@ -94,7 +95,7 @@ export async function findDue(
       const isNext = one.kind === 'due' && !work.some(({ kind }) => kind === 'due');
       // "hlb apply" runs only what is due, so a saved plan does not bind the inputs of the rest.
       const own = { ...(one.kind === 'due' ? runOptions : usual), playbooks, ...(only && { limit: only }) };
-      work.push(isEarly ? one : { ...one, margin: await preview(own, addSurvey, isNext) });
+      work.push(isEarly ? one : { ...one, margin: await preview(own, preparer, isNext) });
     }
     const inputs =
       reads && !isBlocked ? await bindInputs(await reads.complete(pending), context, options.binds?.saved) : undefined;
@@ -128,21 +129,28 @@ function idOf(work: readonly PreviewedWork[], redactor: Redactor): string {
 const Drains = z.object({ impact: z.array(z.string()) });
 
 /** Without warnings: nothing was done yet, so groups that the playbook makes are still missing. */
-async function preview(options: RunOptions, addSurvey: ReadOnlyRun['addSurvey'], isNext: boolean): Promise<Margin> {
+async function preview(options: RunOptions, preparer: ReadOnlyRun['preparer'], isNext: boolean): Promise<Margin> {
   let impact: readonly string[] | undefined;
   const emit: RunOptions['emit'] = (event) => {
     if (event.type === 'host-result') impact ??= Drains.safeParse(event.result).data?.impact;
   };
   const context = createRunContext({ ...options, emit });
   try {
-    await addSurvey(context);
-    const failures: Failure[] = [];
-    const rollouts = await previewRollouts(context, [], async (checking, play) => {
+    const refusals: string[] = [];
+    const check = async (checking: RunContext, play: Play): Promise<void> => {
       await runPlay(checking, play);
       for (const { stopped } of checking.states.values())
-        if (stopped?.kind === 'failed' && stopped.failure.reason === 'module-refused') failures.push(stopped.failure);
+        if (stopped?.kind === 'failed' && stopped.failure.reason === 'module-refused')
+          refusals.push(stopped.failure.message);
+    };
+    const prepare = preparer(context);
+    const rollouts = await previewRollouts(context, [], check, async (play) => {
+      const plan = await prepare(play);
+      const refusal = refusalText(plan?.findings ?? []);
+      if (refusal !== undefined) refusals.push(refusal);
+      else if (plan?.impact.length) impact ??= plan.impact;
     });
-    if (isNext && failures[0] !== undefined) return { refused: failures[0].message };
+    if (isNext && refusals[0] !== undefined) return { refused: refusals[0] };
     return rollouts.ok
       ? { ...marginIn(rollouts.value), ...(impact && { impact }) }
       : { refused: rollouts.error.message };

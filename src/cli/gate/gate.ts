@@ -9,12 +9,15 @@ import {
   unmetNeed,
 } from '../../cluster/operations/gate.ts';
 import type { ClusterModel } from '../../cluster/model/settings/model.ts';
-import type { Finding } from '../../cluster/model/finding.ts';
+import { type Finding, isRefusal, onCluster } from '../../cluster/model/finding.ts';
+import type { Operation } from '../../cluster/model/operation.ts';
+import type { Situation } from '../../cluster/operations/planner.ts';
+import type { Plan } from '../../cluster/operations/plan.ts';
 import { addTo } from '../../core/lists-by-key.ts';
 import type { Paint } from '../../core/paint.ts';
 import { someOf } from '../../core/some-of.ts';
 import { advised } from '../../cluster/model/advised.ts';
-import { findingTexts } from '../../cluster/machine/rules/judge.ts';
+import { findingTexts, refusalText, withRemedy } from '../../cluster/model/finding-text.ts';
 import type { Judged } from '../../cluster/rules/judge.ts';
 import { fromData } from '../../core/value.ts';
 import { lockCluster } from '../../engine/connection/lock-cluster.ts';
@@ -29,6 +32,7 @@ import { workOf } from '../due/collect.ts';
 import { itemLines } from '../due/text.ts';
 import type { DescribedHost } from '../read-only/described-hosts.ts';
 import type { FailedRepairs } from './failed-repairs.ts';
+import { planOf, setPlan } from './planning.ts';
 import { survey, surveyedHosts, waitForKubeadm } from './survey.ts';
 
 export interface Conclusion {
@@ -45,6 +49,8 @@ export interface GateOptions {
   readonly failedRepairs: FailedRepairs;
   /** Receives each survey before an operation. */
   readonly onSurvey?: (judged: Judged) => void;
+  /** Receives each plan, with the declaration of its playbook. */
+  readonly onPlan?: (plan: Plan, declared: Play['declared']) => void;
   /** Receives the state of the cluster and the next command, if the last survey of an operation has confirmed it. */
   readonly conclude?: (conclusion: Conclusion | undefined) => void;
   /** Receives the findings that have stopped the run, with their remedies. */
@@ -62,16 +68,21 @@ interface Admitted extends Request {
   latest: { readonly judged: Judged; readonly changes: number };
   /** The declarations whose needs were checked: its own, and those of the playbooks that it imports. */
   readonly checked: Set<Play['declared']>;
+  /** The newest plan, with the number of steps of an upgrade that had ended before it. */
+  planned?: { readonly plan: Plan; readonly steps: number };
   isConfirmed: boolean;
 }
 
 interface Stop {
   readonly halted: NonNullable<RunContext['halted']>;
   readonly message: string;
+  /** Faults, whose remedies follow the report of the run. */
   readonly findings?: readonly Finding[];
+  /** The message has these with their remedies. */
+  readonly obstacles?: readonly Finding[];
 }
 
-/** Every operation begins with the survey and the confirmation, and ends with the survey. */
+/** Every operation begins with the survey, the plan and the confirmation, and ends with the survey. */
 export function createGate(options: GateOptions): Gate {
   let current: Admitted | undefined;
   const pass = async (run: RunContext, play: Play | undefined): Promise<Stop | undefined> => {
@@ -80,9 +91,10 @@ export function createGate(options: GateOptions): Gate {
         (current && (await verify(run, current, options))) ?? (play && (await admit(run, play, options.failedRepairs)));
       if (next !== undefined && 'halted' in next) return next;
       current = next;
+      run.plan = undefined;
       if (next !== undefined) options.onSurvey?.(next.before);
     }
-    const unmet = current && play && (await prepare(run, current, play));
+    const unmet = current && play && (await prepare(run, current, play, options));
     if (unmet !== undefined) return unmet;
     // The plays that only check come first, so that the operator reads their report before the question.
     const onlyChecks = run.options.check || isCheck(play);
@@ -95,6 +107,10 @@ export function createGate(options: GateOptions): Gate {
     const stop = await pass(run, play);
     if (stop === undefined || signal.aborted) return;
     run.halted = stop.halted;
+    const findings = stop.obstacles ?? stop.findings ?? [];
+    const operation = (play?.declared ?? play?.operation)?.name;
+    if (findings.length > 0 && operation !== undefined && (stop.halted === 'refused' || stop.obstacles !== undefined))
+      emit({ type: 'operation-plan', at: clock.now(), operation, visits: [], findings, report: [] });
     emit({ type: 'warning', severity: 'error', at: clock.now(), message: stop.message });
     options.explain(remedyLines(stop, options));
   };
@@ -172,31 +188,87 @@ async function admit(run: RunContext, play: Play, failedRepairs: FailedRepairs):
   return { ...request, cluster, surveyed, before: judged, changes, latest, checked: new Set(), isConfirmed: false };
 }
 
-/**
- * Checks the needs of each playbook before its first play. Joins and the checks before a rollout decide by the survey, so it
- * runs again for them if the operation has changed something since.
- */
-async function prepare(run: RunContext, admitted: Admitted, play: Play): Promise<Stop | undefined> {
-  const { operation, cluster, surveyed, before, checked } = admitted;
-  const { declared = operation } = play;
-  // In check mode, the steps that an import depends on have not happened.
-  const isFirst = !checked.has(play.declared) && (!run.options.check || declared.name === operation.name);
-  checked.add(play.declared);
-  const decides = (isFirst && declared.joins !== undefined) || (isCheck(play) && declared.stops !== undefined);
-  if (decides && !run.options.check && changesOf(run) > admitted.latest.changes) {
-    admitted.latest = { judged: await survey(surveyed, run.options.forks), changes: changesOf(run) };
+/** Joins and planners decide by the survey, so it runs again for them if the operation has changed something since. */
+async function currentSurvey(run: RunContext, admitted: Admitted): Promise<Judged> {
+  if (!run.options.check && changesOf(run) > admitted.latest.changes) {
+    admitted.latest = { judged: await survey(admitted.surveyed, run.options.forks), changes: changesOf(run) };
     run.survey = fromData(admitted.latest.judged);
   }
-  if (!isFirst) return undefined;
+  return admitted.latest.judged;
+}
+
+function stoppedBy(
+  run: RunContext,
+  { operation, changes }: Admitted,
+  text: string,
+  obstacles: readonly Finding[],
+): Stop {
+  return {
+    ...(changesOf(run) > changes ? { halted: 'failed', message: text } : refusal(operation.name, text)),
+    obstacles,
+  };
+}
+
+/** Checks the needs of each playbook before its first play, and plans it. */
+async function prepare(
+  run: RunContext,
+  admitted: Admitted,
+  play: Play,
+  options: GateOptions,
+): Promise<Stop | undefined> {
+  const { operation, checked, planned } = admitted;
+  const { declared = operation } = play;
+  const isFirst = !checked.has(play.declared);
+  checked.add(play.declared);
+  // In check mode, the steps that an import depends on have not happened.
+  if (isFirst && (!run.options.check || declared.name === operation.name)) {
+    const unmet = await unmetNeedOf(run, admitted, declared);
+    if (unmet !== undefined) return unmet;
+  }
+  if (declared.planner === undefined) return undefined;
+  if (isFirst) return plan(run, admitted, play, 'nothing', options);
+  if (planned?.plan.awaitsRepair) return plan(run, admitted, play, 'repair', options);
+  return planned && planned.steps < run.finishedSteps.size ? plan(run, admitted, play, 'step', options) : undefined;
+}
+
+async function unmetNeedOf(run: RunContext, admitted: Admitted, declared: Operation): Promise<Stop | undefined> {
+  const { operation, cluster, surveyed, before, latest } = admitted;
+  const judged = declared.joins === undefined ? latest.judged : await currentSurvey(run, admitted);
   const unmet = unmetNeed(
     { operation: declared, hosts: operation.removes === undefined ? admitted.hosts : undefined },
     cluster,
     surveyed.map(({ node }) => node),
     // A restore brings back the Nodes of workers that were lost with the cluster, so only the first survey can tell.
-    { ...admitted.latest.judged, reinstalled: before.reinstalled },
+    { ...judged, reinstalled: before.reinstalled },
   );
-  if (unmet === undefined) return undefined;
-  return changesOf(run) > admitted.changes ? { halted: 'failed', message: unmet } : refusal(operation.name, unmet);
+  return unmet && stoppedBy(run, admitted, withRemedy(unmet), onCluster([unmet]));
+}
+
+async function plan(
+  run: RunContext,
+  admitted: Admitted,
+  play: Play,
+  follows: Situation['follows'],
+  { onPlan }: GateOptions,
+): Promise<Stop | undefined> {
+  const made = await planOf(
+    run,
+    play,
+    { hosts: admitted.surveyed, judged: await currentSurvey(run, admitted) },
+    follows,
+  );
+  if (made === undefined) return undefined;
+  const { findings, visits, report } = made;
+  const { emit, clock } = run.options;
+  for (const message of findingTexts(findings.filter((one) => !isRefusal(one))))
+    emit({ type: 'warning', at: clock.now(), message });
+  const refused = refusalText(findings);
+  if (refused !== undefined) return stoppedBy(run, admitted, [refused, ...report].join('\n'), findings);
+  admitted.planned = { plan: made, steps: run.finishedSteps.size };
+  setPlan(run, made);
+  onPlan?.(made, play.declared);
+  emit({ type: 'operation-plan', at: clock.now(), operation: play.declared?.name ?? '', visits, findings, report });
+  return undefined;
 }
 
 async function confirm({ operation, hosts, cluster }: Admitted, ask: Ask): Promise<Stop | undefined> {

@@ -62,6 +62,9 @@ const checks = ({ sections }: Play): boolean =>
 
 /** Returns the plays up to the first one that checks, and those that check directly after it. */
 function upToChecks(plays: readonly Play[]): readonly Play[] {
+  const [first] = plays;
+  // The gate calls a planner before the first play, which need not do anything for that.
+  if (first?.declared?.planner !== undefined) return [{ ...first, sections: [] }];
   return plays.slice(0, plays.findIndex((play, at) => checks(play) && !plays.slice(at + 1, at + 2).some(checks)) + 1);
 }
 
@@ -69,7 +72,7 @@ const Reported = z.object({ report: z.array(z.string()) });
 
 /**
  * Runs each playbook in check mode up to the play that checks the machines or the rollout, so that the preview reports the
- * warnings and the refusal that the run would. Returns the lines of `rollout_check`; undefined if a playbook cannot begin.
+ * warnings and the refusal that the run would. Returns the lines of the plans; undefined if a playbook cannot begin.
  */
 export async function preflightReport(options: RunOptions, gate: Gate): Promise<readonly string[] | undefined> {
   const playbooks = options.playbooks
@@ -80,6 +83,7 @@ export async function preflightReport(options: RunOptions, gate: Gate): Promise<
   const lines = new Set<string>();
   const emit: RunOptions['emit'] = (event) => {
     if (event.type === 'task-start' && event.module === 'rollout_check') tasks.add(event.taskId);
+    if (event.type === 'operation-plan') for (const line of event.report) lines.add(line);
     if (event.type === 'host-result' && tasks.has(event.taskId))
       for (const line of Reported.safeParse(event.result).data?.report ?? []) lines.add(line);
     options.emit(event);
@@ -103,12 +107,11 @@ export async function plan(paths: readonly string[], options: PlanOptions, syste
     limit: limit === undefined ? undefined : new Set(limit.hosts),
     system,
   };
-  return readOnlyRun(setting, async ({ run, gate, addSurvey, signal, refuse }) => {
+  return readOnlyRun(setting, async ({ run, gate, preparer, signal, refuse }) => {
     // With --what-if, the preview is about other hosts than those that would answer.
     const report = supposed.length === 0 ? await preflightReport(run.options, gate) : [];
     if (report === undefined) return exitCodes.refused;
-    await addSurvey(run);
-    const rollouts = await previewRollouts(run, supposed, runPlay);
+    const rollouts = await previewRollouts(run, supposed, runPlay, preparer(run));
     if (signal.aborted) return exitCodes.interrupted;
     if (!rollouts.ok) {
       const { message, at } = rollouts.error;

@@ -1,3 +1,5 @@
+import { z } from 'zod';
+import { type Reading, readingContext, resultOf } from '../../cluster/model/reading.ts';
 import type { Failure } from '../../core/failure.ts';
 import { err, ok, type Result } from '../../core/result.ts';
 import type { Shell } from '../../engine/connection/shell.ts';
@@ -31,12 +33,12 @@ function noInputs(): never {
   throw new Error('A module that only reads a host has asked for a file of the controller');
 }
 
-/** The questions of a module that only reads, with its result. */
-export function questionsOf(module: Module, given: object, host: string, now: number): Questions<unknown> {
-  const params = module.params.parse(given);
-  const context = { host, check: true, diff: false, verbosity: 0, now };
-  return {
-    observe: (seen) => module.observe(params, seen, noInputs, context),
-    read: (seen) => module.result(params, seen, plan([]), [], noInputs, context),
-  };
+/** The questions of a reading that needs no file of the controller. */
+export function questionsIn<T>({ observe, read }: Reading<T>, host: string, now: number): Questions<T> {
+  const context = readingContext(host, now);
+  return { observe: (seen) => observe(seen, noInputs, context), read: (seen) => read(seen, noInputs, context) };
 }
+
+/** The questions of a module that only reads, with its result. */
+export const questionsOf = (module: Module, given: object, host: string, now: number): Questions<unknown> =>
+  questionsIn(resultOf(module, given, z.unknown()), host, now);

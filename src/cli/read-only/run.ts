@@ -1,3 +1,4 @@
+import type { Plan } from '../../cluster/operations/plan.ts';
 import type { Judged } from '../../cluster/rules/judge.ts';
 import { type Diagnostic, hasErrors } from '../../core/diagnostic.ts';
 import type { Event } from '../../core/events.ts';
@@ -12,6 +13,7 @@ import type { Gate } from '../../engine/flow/run.ts';
 import { noJournal } from '../../engine/journal/journal.ts';
 import type { RunOptions } from '../../engine/options.ts';
 import { shellQuote } from '../../language/python/shell-quote.ts';
+import type { Play } from '../../project/playbook/tree.ts';
 import { failureText } from '../../report/failure-text.ts';
 import { warningWord } from '../../report/warning-text.ts';
 import { createAsk } from '../../system/prompt.ts';
@@ -19,6 +21,7 @@ import type { System } from '../../system/system.ts';
 import { printProblems, refuse as refuseWith } from '../diagnostics.ts';
 import { createFailedRepairs } from '../gate/failed-repairs.ts';
 import { createGate } from '../gate/gate.ts';
+import { planOf, setPlan } from '../gate/planning.ts';
 import { survey, surveyedHosts } from '../gate/survey.ts';
 import type { Input } from '../input/load.ts';
 import type { InputOptions, OutputOptions } from '../option-values.ts';
@@ -59,8 +62,11 @@ export interface ReadOnlyRun {
   readonly run: RunContext;
   /** For runs of operations. */
   readonly gate: Gate;
-  /** Gives a preview `hlb_survey`: that of the gate if it has run, and otherwise a new one. */
-  readonly addSurvey: (preview: RunContext) => Promise<void>;
+  /**
+   * Returns the function that gives a preview the survey and the plan for a play: those of the gate if it has made them, and
+   * otherwise new ones. It returns the plan before the first play of each playbook that has a planner.
+   */
+  readonly preparer: (preview: RunContext) => (play: Play) => Promise<Plan | undefined>;
   readonly lastSurvey: () => Judged | undefined;
   readonly passwords: Passwords;
   /** Aborted by SIGINT (Ctrl-C), SIGTERM or SIGHUP. */
@@ -106,15 +112,31 @@ export async function readOnlyRun(
     ...(limit === undefined ? {} : { limit, limitText: [...limit].join(',') }),
   };
   let latest: Judged | undefined;
-  const addSurvey = async (preview: RunContext): Promise<void> => {
-    const play = preview.options.playbooks.flatMap(({ plays }) => plays).find(({ operation }) => operation);
-    const hosts = latest === undefined && play !== undefined ? await surveyedHosts(preview, play) : undefined;
-    if (hosts?.ok === true) latest = await survey(hosts.value, runOptions.forks);
-    if (latest !== undefined) preview.survey = fromData(latest);
+  const plans = new Map<Play['declared'], Plan>();
+  const preparer: ReadOnlyRun['preparer'] = (preview) => {
+    const prepared = new Set<Play['declared']>();
+    return async (play) => {
+      if (play.operation === undefined || prepared.has(play.declared)) return undefined;
+      prepared.add(play.declared);
+      const hosts =
+        latest === undefined || play.declared?.planner !== undefined ? await surveyedHosts(preview, play) : undefined;
+      if (hosts?.ok === true) latest ??= await survey(hosts.value, runOptions.forks);
+      if (latest === undefined) return undefined;
+      preview.survey ??= fromData(latest);
+      if (hosts?.ok !== true) return undefined;
+      // A preview repairs nothing, so it plans on the cluster as it is.
+      const plan =
+        plans.get(play.declared) ?? (await planOf(preview, play, { hosts: hosts.value, judged: latest }, 'repair'));
+      if (plan !== undefined) setPlan(preview, plan);
+      return plan;
+    };
   };
   const gate = createGate({
     onSurvey: (judged) => {
       latest = judged;
+    },
+    onPlan: (plan, declared) => {
+      if (plan.awaitsRepair === undefined) plans.set(declared, plan);
     },
     given: (options.inventory ?? []).map((path) => `-i ${shellQuote(path)}`).join(' '),
     paint: painter(false, { ...system.err, redact: redactor.text }),
@@ -126,7 +148,7 @@ export async function readOnlyRun(
     const code = await work({
       run,
       gate,
-      addSurvey,
+      preparer,
       lastSurvey: () => latest,
       passwords: passwords.value,
       signal,

@@ -184,3 +184,17 @@ export function hasLoaded(metrics: string, file: { readonly sha256: string; read
     .filter((line) => /^process_start_time_seconds |^\w+_reload_last_timestamp_seconds\{.*status="success"/.test(line))
     .some((line) => Number(line.split(' ').at(-1)) > file.changedAt);
 }
+
+/** What `encryption_info` reports about one control plane. */
+export const KeyState = z.object({
+  host: z.string(),
+  providers: z.array(ProviderSummary),
+  reloads: z.boolean(),
+  problem: z.string(),
+});
+
+/** API servers that do not reload the file restart for their flags, and etcd is defragmented if it has had plain Secrets. */
+export const restartsOfRotation = (controlPlanes: readonly z.output<typeof KeyState>[], isDue: boolean) => ({
+  needs_flags: isDue && controlPlanes.some(({ reloads }) => !reloads),
+  was_plain: isDue && controlPlanes.some(({ providers }) => mayHavePlainText(providers)),
+});

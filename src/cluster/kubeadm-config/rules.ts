@@ -9,7 +9,7 @@ import { type Restricted, turnsProfilingOff } from './hardening.ts';
 import { encryptionFlag, keysPathIn } from './keys-path.ts';
 import { invalidCheckpoints } from './node.ts';
 import type { Flag } from '../model/settings/types.ts';
-import { handEdits, type Work } from '../model/finding.ts';
+import { handEdits, obstacle, type Work } from '../model/finding.ts';
 import { fixedSetting } from './fixed-settings.ts';
 
 /** How the configuration of a node, or the one that the cluster stores, differs from the inventory. */
@@ -224,19 +224,22 @@ export function settingsWork(compared: Compared): readonly Work[] {
   ];
 }
 
-function erasedEdits(comparisons: readonly Comparison[], places: Compared['places'], by: string): readonly string[] {
+function erasedEdits(comparisons: readonly Comparison[], places: Compared['places'], by: string): readonly Work[] {
   const edits = editsIn(comparisons);
   if (edits.length === 0) return [];
-  return [
-    [
-      `${by} would erase hand edits:`,
-      ...edits.map(({ target, difference }) => `  ${editText(target, difference)}`),
-      'To keep them, merge these lines into the inventory and run "hlb apply":',
-      ...linesThatKeep(edits, places).map((line) => `  ${line}`),
-      'To erase them, add "--allow drift/settings"',
-    ].join('\n'),
+  const reason = [
+    `${by} would erase hand edits:`,
+    ...edits.map(({ target, difference }) => editText(target, difference)),
   ];
+  const advice = [
+    'To keep them, merge these lines into the inventory and run "hlb apply":',
+    ...linesThatKeep(edits, places).map((line) => `  ${line}`),
+    'To erase them, add "--allow drift/settings"',
+  ];
+  return [obstacle('drift/settings', reason.join('\n    '), advice.join('\n'), 'drift/settings')];
 }
+
+export const refusedSetting = (reason: string): Work => obstacle('settings/refused', reason);
 
 /** Lists the settings of the control plane that the inventory has changed, and that the cluster does not store yet. */
 const notStored = (comparisons: readonly Comparison[]): readonly string[] =>
@@ -258,23 +261,27 @@ export function settingsObstacles(
   before: 'configure' | 'upgrade' | 'join',
   compared: Compared,
   overwriteEdits: boolean,
-): readonly string[] {
+): readonly Work[] {
   const { comparisons, places, versions, isBetweenVersions } = compared;
   // A dead control plane must be replaced even if settings are due.
-  if (before === 'join') return refusals(compared, false);
+  if (before === 'join') return refusals(compared, false).map(refusedSetting);
+  const refused = refusals(compared, overwriteEdits).map(refusedSetting);
   if (before === 'configure') {
     if (isBetweenVersions)
       return [
-        versions.running === versions.kubeadm
-          ? `Its kubelet has another minor version than ${versions.running}. Finish the upgrade first: hlb play upgrade.yml`
-          : `It runs ${versions.running} and its kubeadm is ${versions.kubeadm}. Finish the upgrade first: hlb play upgrade.yml`,
+        obstacle(
+          'upgrade/version',
+          versions.running === versions.kubeadm
+            ? `Its kubelet has another minor version than ${versions.running}`
+            : `It runs ${versions.running} and its kubeadm is ${versions.kubeadm}`,
+          'Finish the upgrade first: hlb upgrade',
+        ),
       ];
     // A configuration is written as a whole. Edits of those that stay are no obstacle.
     const rewritten = overwriteEdits ? [] : comparisons.filter((one) => changesOf(one, false).length > 0);
-    return [...refusals(compared, overwriteEdits), ...erasedEdits(rewritten, places, 'The change')];
+    return [...refused, ...erasedEdits(rewritten, places, 'The change')];
   }
   const edits = erasedEdits(overwriteEdits ? [] : comparisons, places, 'The upgrade');
-  const refused = refusals(compared, overwriteEdits);
   // kubeadm upgrades with the settings that the cluster stores, and would take back those that only some nodes have. An
   // upgrade that has begun must be able to end, so only the settings of the control plane count then. A manifest that has
   // them by hand equals the inventory, and shows no hand edit.
@@ -284,12 +291,12 @@ export function settingsObstacles(
   const due = hasBegun
     ? [...notStored(own.comparisons), ...unwrittenPatches(own)]
     : changes(own).map(({ reason }) => reason);
-  const advice = [
-    'The inventory has changes that are not applied:',
-    ...due.map((line) => `  ${line}`),
+  const pending = obstacle(
+    'settings/pending',
+    ['The inventory has changes that are not applied:', ...due].join('\n    '),
     isBetweenVersions
       ? 'Take them back until the upgrade has ended. If the manifests have them already, store them with "kubectl -n kube-system edit configmap kubeadm-config"'
       : 'Run configure.yml first, as "hlb apply" does',
-  ];
-  return [...refused, ...edits, ...(due.length === 0 || refused.length > 0 ? [] : [advice.join('\n')])];
+  );
+  return [...refused, ...edits, ...(due.length === 0 || refused.length > 0 ? [] : [pending])];
 }

@@ -91,6 +91,28 @@ export const risks = {
   'unsupported/disk': 'A disk has too little free space.',
 } as const;
 
+/** What a planner refuses besides faults and risks. None of them can be allowed. */
+export const obstacles = {
+  'host/unsuitable': 'A machine lacks something that the operation needs.',
+  'node/unfinished': 'A host has not joined, or kubeadm has not finished on it.',
+  'node/cannot-join': 'A join could create a second cluster, or the settings of the host do not fit the cluster.',
+  'node/not-lost': 'A machine that was declared lost is still alive.',
+  'manifest/stopped': 'An earlier run has left a component of the control plane stopped.',
+  'certificates/rotating': 'The rotation of the CA has not ended.',
+  'etcd/no-vote': 'A member of etcd does not vote.',
+  'settings/refused': 'A running cluster cannot get a setting of the inventory.',
+  'settings/pending': 'The inventory has changes that must be applied first.',
+  'packages/unavailable': 'A node cannot get the packages that it needs.',
+  'images/unavailable': 'A node cannot get an image of the new version.',
+  'backup/impossible': 'The operation saves a backup first, and this machine cannot.',
+  'drain/blocked': 'Finalizers, two budgets for one pod, a wrong annotation or `maintenance_conditions` stop a drain.',
+  'upgrade/version': 'The cluster cannot go from its version to the wanted one.',
+  'upgrade/left-out': 'The run leaves out nodes that the upgrade needs.',
+  'upgrade/open': 'A reversible upgrade must be finished or undone first.',
+  'upgrade/alpha-features': 'A flag enables an alpha feature, which rules out a reversible upgrade.',
+} as const;
+export type ObstacleCode = Fault | keyof typeof risks | keyof typeof obstacles;
+
 /** `change:NAME` lets hlb remove, stop or replace a package, a unit or a file of the operator. */
 export type Code = Fault | keyof typeof risks | `${'change' | 'drain/downtime' | 'drain/disruption-budget'}:${string}`;
 

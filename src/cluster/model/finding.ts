@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { Code } from './finding-codes.ts';
+import type { Code, ObstacleCode } from './finding-codes.ts';
 
 /** What repair-nodes.yml can do on a host. `kubelet` restarts it, `node` also labels the new Node, and a component gets a new manifest. */
 export const Repair = z.enum([
@@ -22,10 +22,11 @@ export type Repair = z.output<typeof Repair>;
 
 /** Something that `hlb plan` or `hlb doctor` lists for one host. The module `due` describes the fields. */
 export const Finding = z.object({
+  /** Empty for an obstacle of the whole cluster. */
   host: z.string(),
   /** `broken`: the cluster does not work, as `hlb status` reports too. `refused`: hlb cannot apply the inventory. */
   kind: z.enum(['due', 'broken', 'refused', 'optional', 'drift', 'warning']),
-  /** Of a fault: its entry in finding-codes.ts. */
+  /** Of a fault or an obstacle: its entry in finding-codes.ts. */
   code: z.string().exactOptional(),
   reason: z.string(),
   playbook: z.string().exactOptional(),
@@ -59,16 +60,28 @@ export const repairing = (repair: Repair, reason: string): Work => ({
   reason,
 });
 
+/** What forbids an operation before its first change. `allow` is the value of `--allow` that lifts it. */
+export const obstacle = (code: ObstacleCode, reason: string, advice?: string, allow?: Code): Work => ({
+  kind: 'refused',
+  code,
+  reason,
+  ...(advice !== undefined && { advice }),
+  ...(allow !== undefined && { allow }),
+});
+
+export const onHost = (host: string, all: readonly Work[]): Finding[] =>
+  all.map((work) => ({ host, kind: 'due', ...work }));
+
+export const onCluster = (all: readonly Work[]): Finding[] => onHost('', all);
+
+export const isRefusal = ({ kind }: Work): boolean => kind === 'refused';
+
 /** Applies one rule after another to all hosts, so that the findings have the order of the rules. */
 export function findingsOf<View extends { readonly node: { readonly name: string } }>(
   rules: readonly ((view: View) => Work | readonly Work[] | undefined)[],
   views: readonly View[],
 ): readonly Finding[] {
-  return rules.flatMap((rule) =>
-    views.flatMap((view) =>
-      [rule(view) ?? []].flat().map((work): Finding => ({ host: view.node.name, kind: 'due', ...work })),
-    ),
-  );
+  return rules.flatMap((rule) => views.flatMap((view) => onHost(view.node.name, [rule(view) ?? []].flat())));
 }
 
 /** Reports hand edits, each in one sentence, with the lines of inventory that keep all of them. */

@@ -8,6 +8,8 @@ export interface Operation {
   readonly hosts: (typeof hostChoices)[number];
   /** The group from which the hosts of `--limit` are removed. All other hosts take part too. */
   readonly removes: (typeof nodeGroups)[number] | undefined;
+  /** The planner that chooses the hosts and their work, and finds the obstacles. */
+  readonly planner?: PlannerName | undefined;
   readonly stops: (typeof stoppedParts)[number] | undefined;
   /** The hosts that the survey reads. With `control_plane`, the steps must verify their result themselves. */
   readonly surveys: (typeof surveyScopes)[number];
@@ -29,3 +31,17 @@ export const nodeGroups = ['control_plane', 'workers'] as const;
 export const joiningHosts = [...nodeGroups, 'all'] as const;
 export const surveyScopes = ['all', 'control_plane'] as const;
 export const stoppedParts = ['control-plane', 'node'] as const;
+export const plannerNames = [
+  'configure',
+  'drain',
+  'patch',
+  'reboot',
+  'removal',
+  'renew',
+  'restart',
+  'reversible-upgrade',
+  'rotate-ca',
+  'rotate-encryption-key',
+  'upgrade',
+] as const;
+export type PlannerName = (typeof plannerNames)[number];

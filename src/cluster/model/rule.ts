@@ -1,6 +1,6 @@
 import type { z } from 'zod';
 import { ClusterModel, NodeModel } from './settings/model.ts';
-import type { ClusterState} from './snapshot.ts';
+import type { ClusterState } from './snapshot.ts';
 import { type KubeNode, type NodeState, type ProjectState, type Unreachable } from './snapshot.ts';
 import type { Work } from './finding.ts';
 

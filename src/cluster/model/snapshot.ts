@@ -387,6 +387,7 @@ export const SurveyedHost = z.object({
   /** Absent if the host gave no answer. */
   state: NodeState.exactOptional(),
   unreachable: z.boolean(),
+  logged_in: Unreachable.shape.logged_in,
   /** Why no rollout can work on the host. */
   msg: z.string().exactOptional(),
   /** Whether maintenance must visit the node although nothing is pending there. A missing answer counts as a reason. */

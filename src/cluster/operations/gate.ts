@@ -1,7 +1,7 @@
 import { type Fault, traitsOf } from '../model/finding-codes.ts';
 import type { NodeModel } from '../model/settings/model.ts';
 import type { Operation } from '../model/operation.ts';
-import type { Finding } from '../model/finding.ts';
+import { type Finding, obstacle, type Work } from '../model/finding.ts';
 import { removedRefusal } from '../kubelet/rules.ts';
 import { judgeMembership } from '../membership/rules.ts';
 import type { Judged } from '../rules/judge.ts';
@@ -88,19 +88,27 @@ const effectsOfOutage = ['node/not-ready', 'api/no-leader', 'pods/no-service', '
 export const isReturning = (before: Pick<Judged, 'is_down'>, after: readonly Finding[]): boolean =>
   before.is_down && after.some((one) => isBroken(one) && covers(effectsOfOutage, one.code));
 
-/** Returns why the cluster does not meet what a playbook declares that it needs, in whole sentences. */
+/** Returns why the cluster does not meet what a playbook declares that it needs. */
 export function unmetNeed(
   { operation, hosts: limit }: Request,
   cluster: RuleCluster,
   nodes: readonly NodeModel[],
   { hosts, api, findings, reinstalled, reversible }: Judged,
-): string | undefined {
+): Work | undefined {
   const { name, joins, needsOneCa } = operation;
   if (reversible !== undefined && operation.danger !== 'read-only' && !operation.duringUpgrade)
-    return `${name} cannot run during the reversible upgrade to ${reversible.to}. Run "hlb upgrade --finish" or "hlb upgrade --undo" first`;
+    return obstacle(
+      'upgrade/open',
+      `${name} cannot run during the reversible upgrade to ${reversible.to}`,
+      'Run "hlb upgrade --finish" or "hlb upgrade --undo" first',
+    );
   const alive = nodes.find((node) => node.allow.includes('host/lost') && hasHealthyMember({ node, api }));
   if (alive !== undefined && operation.removes === 'control_plane')
-    return `${alive.name} is not dead: its etcd member is healthy. Switch the machine off first, or remove it over SSH, without --dead or "--allow host/lost"`;
+    return obstacle(
+      'node/not-lost',
+      `${alive.name} is not dead: its etcd member is healthy`,
+      'Switch the machine off first, or remove it over SSH, without --dead or "--allow host/lost"',
+    );
   const asked = nodes.flatMap((node) => {
     const { state } = hosts[node.name] ?? {};
     return state && node.is_node && (node.is_control_plane || limit?.has(node.name) !== false) ? { node, state } : [];
@@ -109,13 +117,17 @@ export function unmetNeed(
   const isRemedy = findings.some((one) => isBroken(one) && one.playbook === name);
   // kubeadm writes only one CA into a kubeconfig, and gives the controller manager a file with both, which that rejects.
   if (needsOneCa && !isRemedy && controlPlanes.some(({ state }) => state.rotates_ca))
-    return 'The rotation of the CA has not ended, and kubeadm cannot work with two CAs. Run rotate-ca.yml first';
+    return obstacle(
+      'certificates/rotating',
+      'The rotation of the CA has not ended, and kubeadm cannot work with two CAs',
+      'Run "hlb rotate ca" first',
+    );
   // kubeadm signs with the clock of its host. One finding can hide the next, so this reads the states.
   const signing = joins !== undefined || operation.despite.includes('!host/clock') ? asked : [];
   const clocks = signing.flatMap(({ node, state }) =>
     node.retiring ? [] : (clockObstacle(cluster, node.name, state.clock_offset) ?? []),
   );
-  if (clocks.length > 0) return clocks.join('\n');
+  if (clocks.length > 0) return obstacle('host/clock', clocks.join('\n'));
   if (joins === undefined) return undefined;
   const takesPart = (node: NodeModel): boolean =>
     limit?.has(node.name) !== false &&
@@ -123,21 +135,36 @@ export function unmetNeed(
     (!node.skipped || (node.is_control_plane && joins !== 'workers'));
   const silent = nodes.find((node) => takesPart(node) && hosts[node.name]?.unreachable);
   if (silent !== undefined)
-    return `${silent.name} does not answer: ${hosts[silent.name]?.msg}. Bring it back, or remove it first`;
+    return obstacle(
+      'host/unreachable',
+      `${silent.name} does not answer: ${hosts[silent.name]?.msg}`,
+      'Bring it back, or remove it first',
+    );
   const membership = judgeMembership(cluster, asked);
-  if (membership.kind === 'refused') return `${membership.message}\n${membership.help}`;
+  if (membership.kind === 'refused') return obstacle('node/cannot-join', membership.message, membership.help);
   if (membership.kind === 'new' && joins !== 'all')
-    return 'There is no cluster yet, or its "kubeadm init" has not finished: run bootstrap.yml';
+    return obstacle(
+      'node/cannot-join',
+      'There is no cluster yet, or its "kubeadm init" has not finished: run bootstrap.yml',
+    );
   const isNew = controlPlanes.some(({ node, state }) => !state.joined && limit?.has(node.name) !== false);
   if (joins !== 'workers' && cluster.external_etcd !== null && isNew)
-    return 'hlb cannot set up a control plane, because this cluster has an external etcd. Join it with kubeadm';
+    return obstacle(
+      'node/cannot-join',
+      'hlb cannot set up a control plane, because this cluster has an external etcd',
+      'Join it with kubeadm',
+    );
   const removed = removedRefusal(
     asked.filter(
       ({ node }) => takesPart(node) && ['all', node.is_control_plane ? 'control_plane' : 'workers'].includes(joins),
     ),
   );
-  if (removed !== undefined) return `${removed.message}. ${removed.help}`;
+  if (removed !== undefined) return obstacle('node/removed', removed.message, removed.help);
   const claiming = reinstalled.find((host) => limit?.has(host) !== false);
   if (claiming === undefined || joins === 'control_plane') return undefined;
-  return `${claiming} claims not to have joined, but its Node exists. If you have reinstalled it, add "--allow node/reinstalled=${claiming}". Otherwise it may be compromised: switch it off, and remove it`;
+  return obstacle(
+    'node/reinstalled',
+    `${claiming} claims not to have joined, but its Node exists`,
+    `If you have reinstalled it, add "--allow node/reinstalled=${claiming}". Otherwise it may be compromised: switch it off, and remove it`,
+  );
 }

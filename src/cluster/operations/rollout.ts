@@ -1,269 +1,149 @@
-import { z } from 'zod';
-import { addTo } from '../../core/lists-by-key.ts';
-import { someOf } from '../../core/some-of.ts';
-import { leftBehindHelp, moveHelp, serversThrough, type Through } from '../balancer/used-endpoint.ts';
-import { allows } from '../model/finding-codes.ts';
-import { type ClusterModel, NodeModel } from '../model/settings/model.ts';
-import type { Answer, ClusterState } from '../model/snapshot.ts';
-import { versionIn } from '../model/versions.ts';
-import type { DrainView } from '../workloads/impact.ts';
-import { judgeDrains, type Verdict } from '../workloads/obstacles.ts';
-import type { Announced } from '../workloads/state.ts';
+import type { z } from 'zod';
+import { judgeMachines } from '../machine/rules/judge.ts';
+import { type Finding, isRefusal, obstacle, onHost, type Work } from '../model/finding.ts';
+import type { NodeModel } from '../model/settings/model.ts';
+import type { Answer, NodeState } from '../model/snapshot.ts';
+import type { Afterwards } from '../workloads/impact.ts';
+import { judgeDisruption, questionsFor } from './disruption.ts';
+import { emptyPlan, type Plan, Visit } from './plan.ts';
+import type { Situation } from './planner.ts';
 
-/** What is known about a rollout before its first change: what forbids it, and what it will do. */
+// The parts that planners share. A planner says what each node needs, and `planRollout` does the rest.
 
-export const RolloutHost = z.object({
-  node: NodeModel.pick({
-    allow: true,
-    drain_timeout: true,
-    is_control_plane: true,
-    name: true,
-    node_name: true,
-    node_taints: true,
-  }),
-  drains: z.boolean().default(false),
-  /** Both count only on a control plane. */
-  stops_api: z.boolean().default(false),
-  stops_etcd: z.boolean().default(false),
-  /** What tasks with `failed_when: false` have registered. Only a task that failed has a `msg`. */
-  results: z
-    .array(
-      z.object({
-        msg: z.string().optional(),
-        help: z.string().optional(),
-        unreachable: z.boolean().optional(),
-        /** Of the survey: null if the balancer does not answer. */
-        drained: z.array(z.string()).nullish(),
-        /** Of the survey: the components that hlb has stopped. */
-        stopped: z.array(z.string()).optional(),
-      }),
-    )
-    .default([]),
-});
-type Host = z.output<typeof RolloutHost>;
-
-export interface DeprecatedApi {
-  /** Such as "flowschemas.v1beta3.flowcontrol.apiserver.k8s.io". */
-  readonly name: string;
-  /** The minor version that removes it. */
-  readonly removedIn: number;
+/** What an operation would do on one node, and what forbids that. */
+export interface NodeWork extends Omit<z.input<typeof Visit>, 'host' | 'zone'> {
+  readonly findings?: readonly Work[];
 }
 
-export interface RolloutView {
-  readonly cluster: ClusterModel;
-  /** In the order of the rollout. */
-  readonly hosts: readonly Host[];
-  readonly api: ClusterState;
-  /** The versions of an upgrade; empty for other work. */
-  readonly steps: readonly string[];
-  /** Whether hlb has just drained nodes. */
-  readonly hasBegun: boolean;
-  /** Asked if a node will be drained. */
-  readonly workload: Answer<Omit<DrainView, 'drained' | 'nodes' | 'surges' | 'hasBegun'>>;
-  /** By API server, what clients have requested since its start. Asked before control planes are upgraded. */
-  readonly requested: ReadonlyMap<string, Answer<readonly DeprecatedApi[]>>;
-  /** The Nodes whose API server runs without a delay of its shutdown. */
-  readonly abrupt: readonly string[];
-  /** How a control plane reaches the API at endpoints that hlb does not manage. The guards ask all nodes. */
-  readonly ways: readonly Through[];
+/** The work of an operation that drains and stops the node, if it is due. */
+export const wholeNode = (due: boolean): NodeWork => ({ due, evicts: due, stops_api: due, stops_etcd: due });
+
+/** A missing answer forbids the operation, since it could hide an obstacle. */
+export const noAnswer = (reason: string): Work => obstacle('host/unreadable', reason);
+
+/** Returns the findings of a reading. */
+export const findingsIn = (answer: Answer<readonly Work[]>): readonly Work[] =>
+  answer.answered ? answer.value : [noAnswer(answer.reason)];
+
+export interface Rollout {
+  /** In the order of their batches. */
+  readonly nodes: readonly NodeModel[];
+  /** Called for each node that has answered the survey. */
+  readonly workOn: (node: NodeModel, state: NodeState) => NodeWork;
+  /** What else forbids the operation. */
+  readonly findings?: readonly Finding[];
+  /** The versions of an upgrade. */
+  readonly steps?: readonly string[];
 }
 
-type Hosts = Pick<RolloutView, 'hosts'>;
-const namesOf = (hosts: readonly Host[]): string => someOf(hosts.map(({ node }) => node.name));
-
-export const drainedHosts = ({ hosts }: Hosts): readonly Host[] => hosts.filter(({ drains }) => drains);
-export const stoppedHosts = ({ hosts }: Hosts): readonly Host[] =>
-  hosts.filter((host) => host.node.is_control_plane && (host.stops_api || host.stops_etcd));
-
-function failuresOf({ node, results }: Host, needsBalancers: boolean): readonly string[] {
-  const lost = results.find(({ unreachable }) => unreachable === true);
-  if (lost !== undefined) {
-    const skip = node.is_control_plane
-      ? ''
-      : `. If it is switched off, skip it with "--allow host/unreachable=${node.name}"`;
-    return [`it cannot be reached: ${lost.msg ?? 'no reason is known'}\n  Bring it back${skip}`];
-  }
-  return results.flatMap(({ msg, help, drained }) => {
-    if (drained === null && needsBalancers)
-      return [
-        'its balancer does not answer, so the guards would refuse\n  "hlb status" shows its state. If hlb has not installed it, migrate-balancers.yml takes it over',
-      ];
-    return msg === undefined ? [] : [[msg, ...(help === undefined ? [] : [help])].join('\n  ')];
+/** Plans a guarded rollout. Besides the nodes with work, it visits those that an interrupted run has left out of service. */
+export function planRollout(situation: Situation, { nodes, workOn, findings = [], steps = [] }: Rollout): Plan {
+  const { survey, read } = situation;
+  const all = nodes.map((node) => {
+    const { state, zone = '', out_of_service: isOut = true } = survey.hosts[node.name] ?? {};
+    const { findings: own = [], ...work } = state === undefined ? {} : workOn(node, state);
+    const visit = Visit.parse({ ...work, host: node.name, zone });
+    const ofKubelet = visit.evicts || visit.restarts_kubelet ? findingsIn(read.kubeletObstacles(node)) : [];
+    return { node, visit, isOut, findings: [...own, ...ofKubelet] };
   });
-}
-
-function failedChecks(view: RolloutView): readonly string[] {
-  const needsBalancers = stoppedHosts(view).length + drainedHosts(view).length > 0;
-  const byText = new Map<string, Host[]>();
-  for (const host of view.hosts)
-    for (const text of new Set(failuresOf(host, needsBalancers))) addTo(byText, text, host);
-  return [...byText].map(([text, some]) => `${namesOf(some)}: ${text}`);
-}
-
-const leftStopped = ({ hosts }: RolloutView): readonly string[] =>
-  hosts.flatMap(({ node, results }) => {
-    const names = results.flatMap(({ stopped = [] }) => stopped).join(', ');
-    const remedy = 'Run "hlb play return-to-service.yml" first';
-    return names === '' ? [] : [`${node.name}: an earlier run has left ${names} stopped\n  ${remedy}`];
-  });
-
-/** The guard `nodes_ready` counts them against the batch of workers, but only after all control planes were upgraded. */
-function unreadyNodes(view: RolloutView): readonly string[] {
-  const { cluster, api, steps } = view;
-  const first = drainedHosts(view).find(({ node }) => !node.is_control_plane)?.node.node_name;
-  if (steps.length === 0 || first === undefined || !api.nodes.answered) return [];
-  const names = Object.entries(api.nodes.value)
-    .filter(([name, { ready }]) => !ready && name !== first && !cluster.skipped_nodes.includes(name))
-    .map(([name]) => name);
-  if (names.length < cluster.worker_batch) return [];
-  return [
-    [
-      `No worker can be drained, because "worker_batch" allows ${cluster.worker_batch} to be unavailable, and these nodes are not ready: ${someOf(names)}`,
-      `Repair them. To upgrade the other nodes meanwhile, add "-e worker_batch=${names.length + 1}"`,
-    ].join('\n  '),
-  ];
-}
-
-/** An API server may be down if the rollout repairs it before it stops another one. */
-function silentServers(view: RolloutView): readonly string[] {
-  const [first] = stoppedHosts(view);
-  const repaired = view.hosts.slice(0, view.hosts.findIndex((host) => host === first) + 1).map(({ node }) => node.name);
-  return [...view.requested].flatMap(([name, answer]) =>
-    answer.answered || repaired.includes(name)
-      ? []
-      : [`${name}: its API server is not ready: ${answer.reason}\n  "hlb plan" names the repair`],
+  const visited = all.filter(({ visit, isOut }) => visit.due || isOut);
+  const hasBegun = situation.follows === 'step' || all.some(({ isOut }) => isOut);
+  const plan = planDisruption(situation, visited, { steps, hasBegun });
+  const disrupts = visited.some(
+    ({ node, visit }) => visit.evicts || (node.is_control_plane && (visit.stops_api || visit.stops_etcd)),
   );
-}
-
-/** https://kubernetes.io/docs/reference/using-api/deprecation-guide/#locate-use-of-deprecated-apis */
-function removedApis(view: RolloutView): readonly string[] {
-  const wanted = versionIn(view.steps.at(-1) ?? '')?.minor ?? 0;
-  const now = view.api.version.answered ? (versionIn(view.api.version.value)?.minor ?? 0) : 0;
-  const used = [...view.requested.values()]
-    .flatMap((answer) => (answer.answered ? answer.value : []))
-    .filter(({ removedIn }) => now < removedIn && removedIn <= wanted)
-    .map(({ name, removedIn }) => `${name} (removed in v1.${removedIn})`);
-  if (used.length === 0 || stoppedHosts(view).some(({ node }) => allows(node, 'unsupported/apis'))) return [];
-  return [
-    [
-      `Since the API servers started, clients have used APIs that the upgrade removes: ${someOf([...new Set(used)])}`,
-      'The audit log marks these requests with "k8s.io/removed-release". Move the clients to the newer APIs.',
-      'The API servers remember the requests until they restart, so then add "--allow unsupported/apis"',
-    ].join('\n  '),
+  const found = [
+    ...findings,
+    ...all.flatMap((one) => onHost(one.node.name, [...hostObstacles(situation, one.node, disrupts), ...one.findings])),
+    ...plan.findings,
   ];
+  return { ...plan, findings: [...leftStopped(situation, nodes, found), ...found] };
 }
 
-function dependentEndpoint(view: RolloutView): readonly string[] {
-  return view.ways.flatMap((through) => {
-    const { endpoint, client } = through;
-    const [only, ...others] = serversThrough(through);
-    if (others.length > 0 || !stoppedHosts(view).some(({ node }) => node.name === only)) return [];
-    return client === undefined
-      ? `The endpoint ${endpoint} leads only to ${only}, so the nodes would have no API while ${only} restarts\n  ${moveHelp}`
-      : `${client} still uses ${endpoint}, so it would have no API while ${only} restarts\n  ${leftBehindHelp}`;
-  });
-}
-
-/** Says why the API will be down; undefined if it stays up. */
-function downtimeOf(view: RolloutView): string | undefined {
-  const { api_servers: servers, control_planes: members } = view.cluster;
-  const stopped = stoppedHosts(view);
-  const only = servers.length === 1 ? stopped.find(({ node }) => node.name === servers[0]?.name) : undefined;
-  const voters =
-    members.length === 2 && view.cluster.external_etcd === null ? stopped.filter((host) => host.stops_etcd) : [];
-  const rest = 'Pods and their Services keep running, but nothing is scheduled or changed meanwhile';
-  const each = view.steps.length > 1 ? `, in each of the ${view.steps.length} steps` : '';
-  if (only !== undefined)
-    return `The API will be down while ${only.node.name}, its only server, restarts${each}. ${rest}`;
-  if (voters.length === 0) return undefined;
-  return `The API will be down whenever etcd restarts on ${namesOf(voters)}${each}, since one member of two has no quorum. ${rest}`;
-}
-
-function forClients(view: RolloutView): Verdict {
-  const { cluster } = view;
-  const downtime = downtimeOf(view);
-  if (downtime !== undefined) {
-    const remedy = 'To accept the downtime, add "--allow api/downtime". Three control planes have none';
-    return cluster.accept_downtime
-      ? { obstacles: [], notices: [`Downtime, as accepted: ${downtime}`] }
-      : { obstacles: [`${downtime}\n  ${remedy}`], notices: [] };
+function hostObstacles(
+  { survey }: Situation,
+  { name, is_control_plane }: NodeModel,
+  needsBalancer: boolean,
+): readonly Work[] {
+  const { unreachable = true, msg, drained } = survey.hosts[name] ?? {};
+  if (unreachable) {
+    const skip = is_control_plane ? '' : `. If it is switched off, skip it with "--allow host/unreachable=${name}"`;
+    return [
+      obstacle('host/unreachable', `it cannot be reached: ${msg ?? 'no reason is known'}`, `Bring it back${skip}`),
+    ];
   }
-  const stopped = stoppedHosts(view);
-  const abrupt = stopped.filter(({ node }) => view.abrupt.includes(node.node_name));
-  const notices = [
-    stopped.some((host) => host.stops_etcd) &&
-      cluster.external_etcd === null &&
-      'Clients can notice: a request at the moment when etcd changes its leader can fail with status 500',
-    stopped.length > 0 &&
-      cluster.lb_placement === 'kube_vip' &&
-      'Clients can notice: when the shared address moves, open connections are reset and new ones wait some seconds',
-    abrupt.length > 0 &&
-      `Clients can notice: the API server on ${namesOf(abrupt)} has no flags for a graceful shutdown yet, so its restart cuts open requests`,
+  const advice = '"hlb status" shows its state. If hlb has not installed it, migrate-balancers.yml takes it over';
+  return [
+    ...(msg === undefined ? [] : [obstacle('node/unfinished', msg)]),
+    ...(drained === null && needsBalancer
+      ? [obstacle('balancer/down', 'its balancer does not answer, so the guards would refuse', advice)]
+      : []),
   ];
-  return { obstacles: [], notices: notices.filter((line) => line !== false) };
 }
 
-function forDrains(view: RolloutView): Verdict & { readonly announced?: Announced } {
-  const { workload, api, hasBegun } = view;
-  const drained = drainedHosts(view).map(({ node }) => node);
-  if (drained.length === 0) return { obstacles: [], notices: [] };
-  const unknown = (reason: string): Verdict => ({
-    obstacles: [`hlb cannot determine whether the nodes can be drained: ${reason}\n  "hlb plan" names the repair`],
-    notices: [],
-  });
-  if (!workload.answered) return unknown(workload.reason);
-  if (!api.nodes.answered) return unknown(api.nodes.reason);
-  return judgeDrains({
-    ...workload.value,
-    drained,
-    nodes: api.nodes.value,
-    surges: view.cluster.drain_surge,
-    hasBegun,
+/** A rollout that can begin starts stopped components itself, but its guards need the other control planes for that. */
+function leftStopped(
+  { cluster, survey }: Situation,
+  nodes: readonly NodeModel[],
+  findings: readonly Finding[],
+): readonly Finding[] {
+  if (cluster.control_planes.length >= 3 && !findings.some((one) => isRefusal(one) && one.allow === undefined))
+    return [];
+  return nodes.flatMap(({ name }) => {
+    const stopped = survey.hosts[name]?.stopped.join(', ');
+    const remedy = 'Run "hlb play return-to-service.yml" first';
+    return stopped
+      ? onHost(name, [obstacle('manifest/stopped', `an earlier run has left ${stopped} stopped`, remedy)])
+      : [];
   });
 }
 
-function upgradeSummary(view: RolloutView): readonly string[] {
-  const { steps, api } = view;
-  const due = drainedHosts(view);
-  const wanted = steps.at(-1);
-  if (wanted === undefined || !api.version.answered) return [];
-  if (due.length === 0) return [`No node of this run needs an upgrade to ${wanted}`];
-  const [controlPlanes, workers] = [stoppedHosts(view), due.filter(({ node }) => !node.is_control_plane)];
-  const route = steps.length === 1 ? '' : `, in ${steps.length} steps through all nodes: ${steps.join(', then ')}`;
-  return [
-    api.version.value === wanted
-      ? `The upgrade to ${wanted} continues`
-      : `Upgrade from ${api.version.value} to ${wanted}${route}`,
-    ...(controlPlanes.length === 0 ? [] : [`Control planes, drained one at a time: ${namesOf(controlPlanes)}`]),
-    ...(workers.length === 0 ? [] : [`Workers, drained in batches: ${namesOf(workers)}`]),
-  ];
+interface Circumstances {
+  readonly steps?: readonly string[];
+  readonly hasBegun: boolean;
+  readonly afterwards?: Afterwards;
 }
 
-function maintenanceSummary(view: RolloutView): readonly string[] {
-  const [stopped, drained] = [stoppedHosts(view), drainedHosts(view)];
-  return [
-    ...(stopped.length === 0 ? [] : [`Control planes that restart, one at a time: ${namesOf(stopped)}`]),
-    ...(drained.length === 0 ? [] : [`Nodes that are drained: ${namesOf(drained)}`]),
-  ];
+/** Plans these visits with regard to the API and the workloads. */
+function planDisruption(
+  { cluster, contact, survey, read }: Situation,
+  visited: readonly { readonly node: NodeModel; readonly visit: Visit }[],
+  { steps = [], hasBegun, afterwards = 'returns' }: Circumstances,
+): Plan {
+  const hosts = visited.map(({ node, visit }) => ({ ...visit, node }));
+  const facts = read.disruption(contact, questionsFor({ hosts, steps }));
+  if (!facts.answered) return { ...emptyPlan, findings: onHost(contact.name, [noAnswer(facts.reason)]) };
+  const view = { ...facts.value, cluster, hosts, api: survey.api, steps, hasBegun, afterwards };
+  const { obstacles, report, impact, announced } = judgeDisruption(view);
+  // A node with replicas that cannot move gets a zone of its own, and thus a batch of its own.
+  const apart = new Set(announced?.apart);
+  const visits = visited.map(({ node, visit }) =>
+    apart.has(node.node_name) ? { ...visit, zone: `node ${node.name}` } : visit,
+  );
+  return { findings: obstacles, visits, work: { announced, abrupt: facts.value.abrupt }, report, impact };
 }
 
-export function judgeRollout(view: RolloutView) {
-  const [drains, clients] = [forDrains(view), forClients(view)];
-  const others = [
-    ...failedChecks(view),
-    ...silentServers(view),
-    ...dependentEndpoint(view),
-    ...unreadyNodes(view),
-    ...removedApis(view),
-    ...drains.obstacles,
-    ...clients.obstacles,
+/** Plans drains that work only through the API, so the nodes themselves need not answer. */
+export function planDrains(situation: Situation, nodes: readonly NodeModel[], afterwards: Afterwards): Plan {
+  const visited = nodes.map((node) => ({ node, visit: Visit.parse({ host: node.name, due: true, evicts: true }) }));
+  const hasBegun = situation.named.some(({ name }) => situation.survey.hosts[name]?.out_of_service);
+  return planDisruption(situation, visited, { hasBegun, afterwards });
+}
+
+/** Applies the rules for machines to the nodes that have answered the survey. */
+export function machineFindings(
+  { cluster, nodes, survey, read, now }: Situation,
+  before: 'maintenance' | 'upgrade',
+): readonly Finding[] {
+  const asked = nodes
+    .filter(({ name }) => survey.hosts[name]?.state)
+    .map((node) => ({ node, answer: read.machine(node, before) }));
+  const machines = asked.flatMap(({ node, answer }) => (answer.answered ? { node, state: answer.value } : []));
+  return [
+    ...asked.flatMap(({ node, answer }) => (answer.answered ? [] : onHost(node.name, [noAnswer(answer.reason)]))),
+    ...judgeMachines(cluster, machines, before, now).map(
+      ({ refuses, ...one }): Finding =>
+        refuses ? { code: 'host/unsuitable', ...one, kind: 'refused' } : { ...one, kind: 'warning' },
+    ),
   ];
-  // A rollout that can begin starts stopped components itself, but its guards need the other control planes for that.
-  const isStuck = others.length > 0 || view.cluster.control_planes.length < 3;
-  return {
-    summary: view.steps.length > 0 ? upgradeSummary(view) : maintenanceSummary(view),
-    obstacles: [...(isStuck ? leftStopped(view) : []), ...others],
-    notices: [...drains.notices, ...clients.notices],
-    ...(drains.announced && { drains: { announced: drains.announced, impact: drains.notices } }),
-  };
 }

@@ -1,4 +1,5 @@
 import { someOf } from '../../core/some-of.ts';
+import { obstacle, type Work } from '../model/finding.ts';
 import type { ClusterModel } from '../model/settings/model.ts';
 import { isOlder, minorOf, numbersIn, releaseOf, releases, seriesOf } from '../model/versions.ts';
 
@@ -72,23 +73,33 @@ export interface EtcdPatches {
   /** The images of all steps. Only the kubeadm of an earlier step knows whether a later one needs its image. */
   readonly images: readonly string[];
   readonly report: readonly string[];
-  readonly obstacles: readonly string[];
+  readonly obstacles: readonly Work[];
 }
 
 const listOf = (members: readonly Member[]): string =>
   someOf(members.map(({ name, version }) => `${name} (${version})`));
 
-function obstaclesOf(due: readonly Member[], patch: string, step: string): readonly string[] {
+function obstaclesOf(due: readonly Member[], patch: string, step: string): readonly Work[] {
   const needs = `${step} brings etcd ${releaseOf(step).etcd}, which every member takes safely only from ${patch} on`;
   const behind = due.filter(({ version }) => seriesOf(version) !== seriesOf(patch));
   if (behind.length > 0)
     return [
-      `${needs}, and these have an earlier series: ${listOf(behind)}\n  Upgrade etcd one series at a time, with "kubeadm_config.etcd.local.imageTag" and "hlb apply", and then remove the tag`,
+      obstacle(
+        'unsupported/etcd',
+        `${needs}, and these have an earlier series: ${listOf(behind)}`,
+        'Upgrade etcd one series at a time, with "kubeadm_config.etcd.local.imageTag" and "hlb apply", and then remove the tag',
+      ),
     ];
   const leftOut = due.filter(({ isInRun }) => !isInRun);
   return leftOut.length === 0
     ? []
-    : [`${needs}, and the run leaves out ${listOf(leftOut)}\n  Run the upgrade on all control planes`];
+    : [
+        obstacle(
+          'upgrade/left-out',
+          `${needs}, and the run leaves out ${listOf(leftOut)}`,
+          'Run the upgrade on all control planes',
+        ),
+      ];
 }
 
 /** Plans the patch releases for the steps of an upgrade. `members` is empty if the run must leave etcd alone. */

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { addTo } from '../../core/lists-by-key.ts';
+import { allowancesOf, type IsAllowed, withAllowances } from '../model/allowances.ts';
 import { type Fault, traitsOf } from '../model/finding-codes.ts';
 import { ClusterState, type NodeState, type ProjectState, SurveyedHost } from '../model/snapshot.ts';
 import { reversibleUpgrade, waysOn } from '../upgrade/reversible.ts';
@@ -185,9 +186,10 @@ export function judgeCluster(
   const workersFirst = lost
     .map((host) => ({ ...common, ...host }))
     .toSorted((one, other) => Number(one.node.is_control_plane) - Number(other.node.is_control_plane));
-  const allowed = new Map(hosts.map(({ node }) => [node.name, node.allow]));
-  const isAllowed: IsAllowed = ({ host, code = '' }) =>
-    (allowed.get(host)?.includes(code) ?? cluster.allowed[code]?.includes(host)) === true;
+  const isAllowed = allowancesOf(
+    cluster,
+    hosts.map(({ node }) => node),
+  );
   const { findings: ofHosts, passed } = judgeHosts(views, workersFirst, isAllowed);
   const all = [...withOpenOperations(controlPlanes, withRejoinsLate(ofHosts)), ...findingsOf([runningKubeadm], views)];
   const reversible = reversibleUpgrade(
@@ -207,9 +209,7 @@ export function judgeCluster(
   const repairs = new Map<string, Repair[]>();
   for (const { host, repair } of findings) if (repair !== undefined) addTo(repairs, host, repair);
   return {
-    findings: findings.map((one) =>
-      isAllowed(one) ? { host: one.host, kind: 'warning', reason: `${one.code} is allowed: ${one.reason}` } : one,
-    ),
+    findings: withAllowances(findings, isAllowed),
     working: Object.fromEntries(passed.map((view) => [view.node.name, comparisonsOn(view)])),
     joined: controlPlanes.filter(({ state }) => state.joined).map(({ node }) => node.name),
     ready,
@@ -239,8 +239,6 @@ function withRejoinsLate(findings: readonly Finding[]): readonly Finding[] {
   const rank = ({ code = '' }: Finding): number => (code.startsWith('pods/') ? 2 : Number(code === 'node/not-joined'));
   return findings.toSorted((one, other) => rank(one) - rank(other));
 }
-
-type IsAllowed = (finding: Finding) => boolean;
 
 function judgeHosts(views: readonly NodeView[], lost: readonly machine.LostHost[], isAllowed: IsAllowed): Passing {
   const foreign = fault('host/other-cluster', machine.otherCluster(views));

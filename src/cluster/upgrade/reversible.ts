@@ -1,3 +1,4 @@
+import { obstacle, type Work } from '../model/finding.ts';
 import type { Answer, NodeState } from '../model/snapshot.ts';
 import { minorOf } from '../model/versions.ts';
 
@@ -37,25 +38,42 @@ export const waysOn = ({ from, to }: Reversible) =>
     { kind: 'optional', reason: `to return to ${from}, keeping every write`, command: 'hlb upgrade --undo' },
   ] as const;
 
-export const directions = ['upgrade', 'reversible', 'undo', 'finish'] as const;
+export type Direction = 'upgrade' | 'reversible' | 'undo' | 'finish';
 
 /** Returns why a run cannot take the cluster from the version that it `stored` to the `wanted` one in this direction. */
 export function directionObstacle(of: {
-  readonly direction: (typeof directions)[number];
+  readonly direction: Direction;
   readonly stored: string;
   readonly wanted: string;
   readonly open: Reversible | undefined;
   readonly kubelets: readonly string[];
-}): string | undefined {
+}): Work | undefined {
   const { direction, stored, wanted, open } = of;
-  if (direction === 'undo') return wanted === stored ? undefined : `An undo returns to ${stored}, and not to ${wanted}`;
+  if (direction === 'undo')
+    return wanted === stored
+      ? undefined
+      : obstacle('upgrade/version', `An undo returns to ${stored}, and not to ${wanted}`);
   if (open !== undefined && (direction === 'upgrade' || wanted !== open.to))
-    return `The reversible upgrade to ${open.to} is open\n  Run "hlb upgrade --finish", which is irreversible, or "hlb upgrade --undo"`;
+    return obstacle(
+      'upgrade/open',
+      `The reversible upgrade to ${open.to} is open`,
+      'Run "hlb upgrade --finish", which is irreversible, or "hlb upgrade --undo"',
+    );
   if (direction !== 'reversible') return undefined;
   const ahead = of.kubelets.find((version) => minorOf(version) > minorOf(stored));
   if (ahead !== undefined && open === undefined)
-    return `An upgrade to ${ahead} has begun, and cannot become reversible\n  Continue it with "hlb upgrade ${ahead}"`;
+    return obstacle(
+      'upgrade/version',
+      `An upgrade to ${ahead} has begun, and cannot become reversible`,
+      `Continue it with "hlb upgrade ${ahead}"`,
+    );
   if (minorOf(wanted) !== minorOf(stored) + 1)
-    return `A reversible upgrade goes from ${stored} to v1.${minorOf(stored) + 1}, and not to ${wanted}\n  A patch release needs none, since "hlb upgrade" can return to the earlier one`;
-  return minorOf(stored) < 31 ? `Kubernetes can emulate v1.31 and later, and the cluster has ${stored}` : undefined;
+    return obstacle(
+      'upgrade/version',
+      `A reversible upgrade goes from ${stored} to v1.${minorOf(stored) + 1}, and not to ${wanted}`,
+      'A patch release needs none, since "hlb upgrade" can return to the earlier one',
+    );
+  return minorOf(stored) < 31
+    ? obstacle('upgrade/version', `Kubernetes can emulate v1.31 and later, and the cluster has ${stored}`)
+    : undefined;
 }

@@ -1,14 +1,15 @@
 import { someOf } from '../../core/some-of.ts';
 import { hasAddOn } from '../kubeadm-config/documents.ts';
+import { obstacle, type Work } from '../model/finding.ts';
 import type { ClusterModel, NodeModel } from '../model/settings/model.ts';
 import type { ClusterState, KubeNode } from '../model/snapshot.ts';
-import type { directions } from './reversible.ts';
+import type { Direction } from './reversible.ts';
 import { minorOf, releases, sameVersion, versionIn, versionText } from '../model/versions.ts';
 
 /** Kubernetes allows one minor version at a time, so a longer upgrade consists of steps. */
 
 export interface RouteView {
-  readonly direction: (typeof directions)[number];
+  readonly direction: Direction;
   readonly cluster: ClusterModel;
   /** The nodes that the run may change. */
   readonly nodes: readonly Pick<NodeModel, 'node_name' | 'is_control_plane'>[];
@@ -37,7 +38,7 @@ const listOf = (nodes: readonly (readonly [string, KubeNode])[]): string =>
   someOf(nodes.map(([name, { version }]) => `${name} (${version})`));
 
 /** Judges the nodes that the run does not change, because of --limit or `host/unreachable`. */
-function leftBehind({ direction, cluster, nodes, api }: RouteView, steps: readonly string[]): readonly string[] {
+function leftBehind({ direction, cluster, nodes, api }: RouteView, steps: readonly string[]): readonly Work[] {
   if (!api.version.answered || !api.nodes.answered) return [];
   const wanted = cluster.kubernetes_version;
   const changed = new Set(nodes.map((node) => node.node_name));
@@ -46,7 +47,11 @@ function leftBehind({ direction, cluster, nodes, api }: RouteView, steps: readon
   const older = others.filter(([name, { version }]) => controlPlanes.has(name) && !sameVersion(version, wanted));
   if (older.length > 0 && nodes.some((node) => !node.is_control_plane))
     return [
-      `The control planes must get ${wanted} before any worker, and the run leaves out ${listOf(older)}\n  Run the upgrade without --limit`,
+      obstacle(
+        'upgrade/left-out',
+        `The control planes must get ${wanted} before any worker, and the run leaves out ${listOf(older)}`,
+        'Run the upgrade without --limit',
+      ),
     ];
   // The DaemonSet gets its new image after the last control plane, on every node that is ready.
   const upgradesProxy =
@@ -57,7 +62,11 @@ function leftBehind({ direction, cluster, nodes, api }: RouteView, steps: readon
   const withoutImage = others.filter(([, { ready, version }]) => ready && !sameVersion(version, wanted));
   if (cluster.offline_folder !== '' && upgradesProxy && withoutImage.length > 0)
     return [
-      `kube-proxy is upgraded on all nodes, but its image in the offline folder would not reach the nodes that the run leaves out: ${listOf(withoutImage)}\n  Run the upgrade on all nodes`,
+      obstacle(
+        'upgrade/left-out',
+        `kube-proxy is upgraded on all nodes, but its image in the offline folder would not reach the nodes that the run leaves out: ${listOf(withoutImage)}`,
+        'Run the upgrade on all nodes',
+      ),
     ];
   // https://kubernetes.io/releases/version-skew-policy/
   const behind = others.filter(
@@ -68,7 +77,13 @@ function leftBehind({ direction, cluster, nodes, api }: RouteView, steps: readon
     steps.length > 1
       ? `Run the upgrade on all nodes, or only as far as "-e kubernetes_version=${steps[0]}"`
       : 'Run the upgrade on all nodes';
-  return [`The run leaves out nodes that would fall too far behind ${wanted}: ${listOf(behind)}\n  ${remedy}`];
+  return [
+    obstacle(
+      'upgrade/left-out',
+      `The run leaves out nodes that would fall too far behind ${wanted}: ${listOf(behind)}`,
+      remedy,
+    ),
+  ];
 }
 
 /**
@@ -78,7 +93,7 @@ function leftBehind({ direction, cluster, nodes, api }: RouteView, steps: readon
 export function upgradeRoute(
   view: RouteView,
   offered: readonly (readonly string[])[],
-): { readonly steps: readonly string[]; readonly obstacles: readonly string[] } {
+): { readonly steps: readonly string[]; readonly obstacles: readonly Work[] } {
   const { cluster, nodes, api } = view;
   const wanted = cluster.kubernetes_version;
   const now = api.version.answered ? api.version.value : wanted;
@@ -91,8 +106,16 @@ export function upgradeRoute(
   const between = minorsBetween(view).map((minor) => ({ minor, version: versionFor(minor, offered) }));
   const steps = [...(isUnfinished ? [now] : []), ...between.flatMap(({ version }) => version ?? []), wanted];
   const gap = between.find(({ version }) => version === undefined)?.minor;
-  const unknown = `v1.${gap} comes before ${wanted}, and neither the package repository nor this hlb knows a version of it\n  Upgrade to it first, with "-e kubernetes_version=v1.${gap}.PATCH"`;
-  const offline = `An offline folder has one version, and the upgrade needs ${steps.join(', then ')}\n  Run "hlb collect" and upgrade.yml for each of them, first with "-e kubernetes_version=${steps[0]}"`;
+  const unknown = obstacle(
+    'upgrade/version',
+    `v1.${gap} comes before ${wanted}, and neither the package repository nor this hlb knows a version of it`,
+    `Upgrade to it first, with "-e kubernetes_version=v1.${gap}.PATCH"`,
+  );
+  const offline = obstacle(
+    'upgrade/version',
+    `An offline folder has one version, and the upgrade needs ${steps.join(', then ')}`,
+    `Run "hlb collect" and upgrade.yml for each of them, first with "-e kubernetes_version=${steps[0]}"`,
+  );
   return {
     steps,
     obstacles: [

@@ -1,6 +1,7 @@
 import { addTo } from '../../core/lists-by-key.ts';
 import { someOf } from '../../core/some-of.ts';
-import { allows, type Code } from '../model/finding-codes.ts';
+import { type Finding, obstacle, onCluster, onHost } from '../model/finding.ts';
+import { allows, type Code, type ObstacleCode } from '../model/finding-codes.ts';
 import {
   type DrainedNode,
   type DrainView,
@@ -22,8 +23,7 @@ import { type Announced, type Budget, budgetsOf, idOf, isReady, type Pod, surgeA
  */
 
 export interface Verdict {
-  /** Each is a finding, with its remedy on further lines. */
-  readonly obstacles: readonly string[];
+  readonly obstacles: readonly Finding[];
   /** One line each. */
   readonly notices: readonly string[];
 }
@@ -37,17 +37,20 @@ const listOf = (some: readonly Evicted[]): string =>
   someOf(some.map(({ pod, node }) => `${titleOf(pod)} on ${node.name}`));
 
 /** Judges the pods that lose something when they are evicted, which the operator has to allow. */
-function losses(pods: readonly Evicted[], code: Code, what: string, remedy: string): Verdict {
-  const allowed = pods.filter(({ node }) => allows(node, code));
-  const refused = pods.filter(({ node }) => !allows(node, code));
-  return {
-    obstacles: refused.length === 0 ? [] : [`${what}: ${listOf(refused)}\n  ${remedy} "--allow ${code}"`],
-    notices: allowed.length === 0 ? [] : [`${what}, as ${code} allows: ${listOf(allowed)}`],
-  };
+function losses(pods: readonly Evicted[], code: Code & ObstacleCode, what: string, remedy: string): Verdict {
+  const byHost = new Map<string, string[]>();
+  for (const { pod, node } of pods) addTo(byHost, node.name, titleOf(pod));
+  const obstacles = [...byHost].flatMap(([host, titles]) =>
+    onHost(host, [obstacle(code, `${what}: ${someOf(titles)}`, `${remedy} "--allow ${code}"`, code)]),
+  );
+  return { obstacles, notices: [] };
 }
 
 const nothing: Verdict = { obstacles: [], notices: [] };
-const obstacle = (...lines: readonly string[]): Verdict => ({ obstacles: [lines.join('\n  ')], notices: [] });
+const refusal = (code: ObstacleCode, reason: string, ...advice: readonly string[]): Verdict => ({
+  obstacles: onCluster([obstacle(code, reason, advice.join('\n') || undefined)]),
+  notices: [],
+});
 const notice = (line: string): Verdict => ({ obstacles: [], notices: [line] });
 
 /** The reset of a removed host also deletes the data of the pods that a drain leaves there. */
@@ -88,14 +91,20 @@ function budgetVerdict(
   if (allowed === 0) {
     const reason = `${title} allows no eviction now, because ${healthy} of its ${expected} pods are healthy and it needs ${needed}. It holds ${listOf(held)}`;
     if (hasBegun) return notice(`${reason}. The drain will wait for it`);
-    return obstacle(reason, `Repair the pods that are not ready, or wait for them: ${kubectl} get pods`, override);
+    return refusal(
+      'drain/disruption-budget',
+      reason,
+      `Repair the pods that are not ready, or wait for them: ${kubectl} get pods`,
+      override,
+    );
   }
   // The budget lets the next pod go only when the replacement of the last one runs on another node.
   const homeless = new Map<string, Evicted[]>();
   for (const one of held.filter(({ pod }) => isReady(pod) && stranded.has(pod))) addTo(homeless, one.pod.node, one);
   const stuck = [...homeless.values()].filter((some) => some.length > Math.max(allowed, expected - needed)).flat();
   if (stuck.length === 0) return nothing;
-  return obstacle(
+  return refusal(
+    'drain/disruption-budget',
     `${title} lets only ${allowed} of these pods go, and no other node can take them: ${listOf(stuck)}`,
     `Add a node for them, or loosen the budget: ${kubectl} edit pdb ${budget.name}`,
     override,
@@ -118,7 +127,8 @@ function budgetVerdicts(evicted: readonly Evicted[], view: DrainView, impact: Im
   const hasBegun = view.hasBegun || Object.keys(view.progress.owed).length > 0;
   return [
     ...[...doubled].map(([names, pods]) =>
-      obstacle(
+      refusal(
+        'drain/blocked',
         `Kubernetes evicts no pod that has more than one disruption budget, and ${names} select ${listOf(pods)}`,
         'Keep one of these budgets, and delete the others',
       ),
@@ -134,7 +144,7 @@ function slowPods(evicted: readonly Evicted[], { now, afterwards }: DrainView): 
   const reason = `Finalizers hold deleted pods, and a drain waits for them: ${listOf(held)}`;
   return [
     isStuck
-      ? obstacle(reason, 'Repair the controllers of the finalizers, or remove the finalizers')
+      ? refusal('drain/blocked', reason, 'Repair the controllers of the finalizers, or remove the finalizers')
       : held.length > 0
         ? notice(reason)
         : nothing,
@@ -164,7 +174,8 @@ function fateVerdict(
 ): Verdict {
   const { title, controller, replicas, ready } = workload;
   if (controller?.surge !== undefined && !['true', 'false'].includes(controller.surge))
-    return obstacle(
+    return refusal(
+      'drain/blocked',
       `Expected "true" or "false" in the annotation ${surgeAnnotation} of ${title}, found ${JSON.stringify(controller.surge)}`,
     );
   if (isAccepted) return nothing;
@@ -176,19 +187,22 @@ function fateVerdict(
     !(workload.id in progress.owed) &&
     workload.pods.find((pod) => !isReady(pod) && isBefore(pod));
   if (sick)
-    return obstacle(
+    return refusal(
+      'drain/downtime',
       `${title} would not replace its evicted pods, because ${titleOf(sick)} is not ready: ${sick.problem}`,
       override,
     );
   if (kind !== 'interrupted') return nothing;
   if (controller?.surge === 'true' && replicas === 1 && noSurge !== undefined)
-    return obstacle(
+    return refusal(
+      'drain/downtime',
       `${title} has the annotation ${surgeAnnotation}, but two of its pods must not run at once, because ${noSurge}`,
       override,
     );
   const webhook = webhooks.find(({ pods }) => ready.some((pod) => pods.includes(titleOf(pod))));
   if (webhook === undefined) return nothing;
-  return obstacle(
+  return refusal(
+    'drain/downtime',
     `The drain would interrupt ${title}, which serves the admission webhook ${webhook.name}, so no replacement could be created`,
     replicas === 1 && noSurge === undefined
       ? `Start its replacement first: ${surgeCommand(workload)}`
@@ -229,7 +243,7 @@ export function judgeDrains(view: DrainView): Verdict & { readonly announced: An
     ...view.unmet.map((line) =>
       view.hasBegun
         ? notice(line)
-        : obstacle(line, 'The setting "maintenance_conditions" requires that before a drain'),
+        : refusal('drain/blocked', line, 'The setting "maintenance_conditions" requires that before a drain'),
     ),
   ];
   return {

@@ -131,20 +131,31 @@ export interface InputSetting {
 
 /** Reads or renders an input that a module needs from the controller. */
 export async function resolveNeed(need: Need, setting: InputSetting): Promise<Input> {
-  const kind = need.kind === 'template' ? 'templates' : need.kind === 'vars' ? 'vars' : 'files';
+  if (need.kind !== 'template') return resolveFile(need, setting);
+  const tried = setting.search('templates', need.src);
+  const path = firstExisting(setting.cache, tried);
+  return path === undefined ? notFound(need, tried) : renderTemplate(need.src, path, need.options, setting);
+}
+
+const notFound = ({ src }: Need, tried: readonly string[]): Input =>
+  err({
+    kind: 'missing',
+    message: `Cannot find "${src}" on the controller; looked at ${tried.map((one) => `"${one}"`).join(', ')}`,
+  });
+
+/** Reads an input that needs no variables. */
+export async function resolveFile(
+  need: Exclude<Need, { kind: 'template' }>,
+  setting: Pick<InputSetting, 'cache' | 'search' | 'unread'>,
+): Promise<Input> {
+  const kind = need.kind === 'vars' ? 'vars' : 'files';
   const tried = setting.search(kind, need.src);
   const path = firstExisting(setting.cache, tried);
   if (path === undefined && need.kind === 'tree' && need.mayBeAbsent === true) {
     const origin = setting.cache.originOf({ mtimeMs: 0, uid: 0, gid: 0 });
     return ok({ path: need.src, mode: 0, origin, isDirectory: true, directories: [], files: [], links: [] });
   }
-  if (path === undefined) {
-    return err({
-      kind: 'missing',
-      message: `Cannot find "${need.src}" on the controller; looked at ${tried.map((one) => `"${one}"`).join(', ')}`,
-    });
-  }
-  if (need.kind === 'template') return renderTemplate(need.src, path, need.options, setting);
+  if (path === undefined) return notFound(need, tried);
   const { cache } = setting;
   const checksums = setting.unread !== true || 'checksums' in need;
   const key = `${path}\0${keyOfNeed(need)}\0${checksums}`;

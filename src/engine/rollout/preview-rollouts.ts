@@ -18,16 +18,19 @@ type RunPlay = (run: RunContext, play: Play) => Promise<unknown>;
  * Previews all rollouts of the playbooks. Each preview supposes the server lists that the earlier rollouts will have
  * loaded, but no other changes of earlier plays. Stops after a refusal, as the run would. Plays with `check_mode: true`
  * do run, since `when` and `zone` of a rollout may read what they find. If these cannot be evaluated, all hosts take part.
+ * `prepare` is called before each play, as a run calls its gate.
  */
 export async function previewRollouts(
   run: RunContext,
   supposed: readonly Assumption[],
   runPlay: RunPlay,
+  prepare?: (play: Play) => Promise<unknown>,
 ): Promise<Result<readonly RolloutPreview[], Failure>> {
   const rollouts: RolloutPreview[] = [];
   const earlierPlays: string[] = [];
   let now = supposed;
   for (const play of run.options.playbooks.flatMap((playbook) => playbook.plays)) {
+    await prepare?.(play);
     const { checkMode } = play.keywords;
     const isChecked = checkMode !== undefined && constantOf(checkMode) === true;
     if (isChecked && play.rolling === undefined) {

@@ -15,7 +15,7 @@ import type { Call } from './call.ts';
 import { type Given, sharedByCalls } from './shared-calls.ts';
 
 /** The maximum number of rounds in which a module can ask for observations. */
-const maximumRounds = 4;
+export const maximumRounds = 4;
 
 /** Returns what a module asks for, given these facts. */
 export function namedBy(call: Call, facts: Facts): readonly Observation[] {

@@ -7,14 +7,7 @@ import { type Environment, OMIT } from '../../language/expr/api.ts';
 import { toText } from '../../language/expr/runtime/text.ts';
 import { clusterEnvironment } from '../../host/proxy.ts';
 import type { Context, Module } from '../../modules/contract/define.ts';
-import {
-  inputOf,
-  keyOfNeed,
-  type Need,
-  type NeedTable,
-  type Resolved,
-  type ResolvedInputs,
-} from '../../modules/contract/need.ts';
+import { inputsOf, keyOfNeed, type Need, type Resolved, type ResolvedInputs } from '../../modules/contract/need.ts';
 import { readsOfTask } from '../../project/playbook/evaluated.ts';
 import { supportsBackground } from '../../project/playbook/read/background.ts';
 import type { Task } from '../../project/playbook/tree.ts';
@@ -298,14 +291,6 @@ async function resolveInputs(
     inputs.set(keyOfNeed(need), { need, input: resolved.value });
   }
   return ok(inputs);
-}
-
-function inputsOf(resolved: ResolvedInputs): Call['inputs'] {
-  return <const N extends Need>(need: N): NeedTable[N['kind']] => {
-    const found = inputOf(resolved, need);
-    if (found === undefined) throw new Error(`A module read an input that it did not name: ${JSON.stringify(need)}`);
-    return found;
-  };
 }
 
 /** Creates the settings of a background job. The id has the form of Ansible's job ids. */

@@ -65,7 +65,7 @@ export const ofHost: Magic<OnHost> = new Map<string, MagicValue<OnHost>>([
 ]);
 
 /**
- * Returns `hlb_cluster` or `hlb_node`. `vars` and `hostvars` do not list them, so a playbook that prints all its variables
+ * Returns a variable that describes the cluster or the plan. `vars` and `hostvars` do not list them, so a playbook that prints all its variables
  * needs no valid cluster.
  */
 export function ofModel(
@@ -74,6 +74,8 @@ export function ofModel(
   answer: Environment['answer'],
 ): Value | Deferred | undefined {
   if (name === 'hlb_survey') return run.survey;
+  if (name === 'hlb_plan') return run.plan?.work;
+  if (name === 'hlb_visit') return host && run.plan?.visits.get(host.name);
   return isModelName(name)
     ? run.modelVariables(name, {
         inventory: run.modelInventory ?? run.inventory,

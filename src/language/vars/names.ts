@@ -13,7 +13,7 @@ export function isMagicName(name: string): boolean {
 
 /** Returns true for the read-only variables that describe the cluster. */
 export function isModelName(name: string): boolean {
-  return name === 'hlb_cluster' || name === 'hlb_node' || name === 'hlb_survey';
+  return modelNames.has(name);
 }
 
 /**
@@ -31,6 +31,8 @@ const words = (text: string): ReadonlySet<string> => new Set(text.trim().split(/
  * expression can read them.
  */
 const languageWords = words('False None True and else false if in is none not or true');
+
+const modelNames = words('hlb_cluster hlb_node hlb_plan hlb_survey hlb_visit');
 
 const magicNames = words(`
   ansible_check_mode ansible_dependent_role_names ansible_diff_mode ansible_forks ansible_inventory_sources

@@ -147,6 +147,15 @@ export function inputOf<const N extends Need>(resolved: ResolvedInputs, need: N)
   return found !== undefined && resolves(found, need) ? found.input : undefined;
 }
 
+/** Returns the function with which a module reads its inputs. */
+export function inputsOf(resolved: ResolvedInputs): Inputs {
+  return <const N extends Need>(need: N): NeedTable[N['kind']] => {
+    const found = inputOf(resolved, need);
+    if (found === undefined) throw new Error(`A module read an input that it did not name: ${JSON.stringify(need)}`);
+    return found;
+  };
+}
+
 /** Narrows the type: an input is stored with a need of its own kind. */
 function resolves<N extends Need>(
   found: Resolved,

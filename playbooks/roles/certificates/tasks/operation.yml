@@ -1,12 +1,11 @@
 - name: Renew the certificates that expire soon
   kubeadm_certs:
     renew_within: "{{ hlb_cluster.renew_within }}"
-  when: certificates_renew
 
 - name: Check which components are older than their certificates
   node_operation:
     operation: restart
-    all: "{{ restart_all }}"
+    all: "{{ restart_all | default(false) }}"
   register: certificates_outdated
 
 - name: Move the leadership of etcd to another member

@@ -26,7 +26,7 @@
       command: sleep 60
       changed_when: false
       disrupts: nothing
-      when: maintenance_balancers | length > 0 and hlb_node.node_name in rollout_check_found.abrupt | default([])
+      when: maintenance_balancers | length > 0 and hlb_node.node_name in hlb_plan.abrupt | default([])
 
     - name: Move the shared address to another control plane
       import_role:

@@ -13,5 +13,5 @@ maintenance_previous_member: "{{ hlb_cluster.control_planes[maintenance_position
 maintenance_position: "{{ (hlb_cluster.control_planes | map(attribute='name') | list).index(hlb_node.name) }}"
 maintenance_components: "{{ (['etcd'] if hlb_node.runs_etcd else []) + ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'] }}"
 maintenance_batch: "{{ ansible_play_batch | map('extract', hostvars) | map(attribute='maintenance_drained', default=false) | select | list }}"
-# What the check before the rollout has announced about the workloads.
-maintenance_announced: "{{ rollout_check_found.announced | default({}) }}"
+# What the plan, or else check-drains.yml, has announced about the workloads.
+maintenance_announced: "{{ maintenance_checked.announced | default(hlb_plan.announced | default({})) }}"

@@ -1,11 +1,5 @@
 # Adds the hosts of the play to the groups "retiring" (hosts to remove from the cluster) and "leaving" (hosts whose own
 # balancers need no update). Later plays read these groups, and "hlb_cluster.api_servers" no longer lists the hosts.
-- name: Check that a working control plane stays
-  assert:
-    that: hlb_survey.has_api and hlb_survey.contact not in ansible_play_hosts_all
-    fail_msg: No control plane with a ready API server would stay. See "hlb plan". To delete the cluster, run reset.yml
-    quiet: true
-
 - name: Ping the host
   ping:
   register: mark_for_removal_ping

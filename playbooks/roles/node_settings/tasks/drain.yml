@@ -2,7 +2,7 @@
 - name: Taint the node after a drain
   vars:
     maintenance_afterwards: tainted
-    maintenance_announced: "{{ node_settings_announced }}"
+    maintenance_announced: "{{ hlb_plan.taints.announced }}"
   block:
     - name: Evict the pods that do not tolerate the taint
       import_role:

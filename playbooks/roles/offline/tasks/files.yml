@@ -1,7 +1,6 @@
-# Needs the role "preflight", which has checked the offline folder and chosen the part of each host.
 - name: Send the packages and downloads of the offline folder
   offline_files:
     folder: "{{ hlb_cluster.offline_folder }}"
-    selection: "{{ preflight_machine.offline }}"
+    selection: "{{ offline_selection }}"
   diff: false
   when: hlb_cluster.offline_folder | length > 0

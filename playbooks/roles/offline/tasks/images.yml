@@ -2,6 +2,6 @@
 - name: Import the images of the offline folder
   offline_images:
     folder: "{{ hlb_cluster.offline_folder }}"
-    selection: "{{ preflight_machine.offline }}"
+    selection: "{{ offline_selection }}"
   diff: false
   when: hlb_cluster.offline_folder | length > 0

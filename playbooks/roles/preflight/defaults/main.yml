@@ -1,4 +1,4 @@
-# What follows: join, upgrade or maintenance. With doctor or plan, the role only collects the findings.
+# What follows: join or maintenance. With doctor or plan, the role only collects the findings.
 preflight_before: join
 # The hosts that the playbook changes. The others are asked only so that rules can compare with them.
 preflight_only: "{{ ansible_play_hosts }}"

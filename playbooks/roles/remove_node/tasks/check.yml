@@ -1,17 +1,9 @@
-# Stops the playbook before its first change, with everything that would stop the removal of a host.
+# Stops the playbook before its first change if a host is not the one that the inventory describes, or has a key that no other has.
 - name: Check the Node of a host that is gone or was reset
   node_identity:
     source: api
     api: "{{ hlb_survey.api }}"
   delegate_to: "{{ hlb_survey.contact }}"
-
-- name: Check that the node can be drained
-  import_role:
-    name: rollout_check
-    tasks_from: judge
-  vars:
-    rollout_check_drains: "{{ not remove_node_is_gone }}"
-    maintenance_afterwards: removed
 
 - name: Check that the cluster keeps the encryption keys of a control plane
   import_role:

@@ -11,10 +11,10 @@
 - name: Give the Node its labels, taints and serving certificate
   import_role:
     name: node_settings
-  when: settings_node.joined
+  when: hlb_survey.hosts[inventory_hostname].state.joined
 
 - name: Read back the settings of a kubelet that has restarted
-  when: "'kubelet' in settings_node.due and not ansible_check_mode"
+  when: hlb_visit.restarts_kubelet | default(false) and not ansible_check_mode
   block:
     - name: Ask kubelet for its configuration
       kubelet_info:

@@ -1,4 +1,4 @@
-# Gives one running node the settings of the inventory. Run it in a guarded rollout, after check.yml.
+# Gives one running node the settings of the inventory. Run it in a guarded rollout.
 - name: Compare the node with the inventory
   kubeadm_config:
     state: compared

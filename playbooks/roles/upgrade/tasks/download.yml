@@ -1,6 +1,8 @@
 - name: Send the packages and images of the offline folder
   import_role:
     name: offline
+  vars:
+    offline_selection: "{{ hlb_visit.upgrade.offline }}"
 
 - name: Install kubeadm
   import_role:
@@ -20,7 +22,7 @@
     - name: List the images of the new version
       shell:
         cmd: config=$(mktemp) && trap 'rm -f "$config"' EXIT && cat >"$config" && kubeadm config images list --config "$config"
-        stdin: "{{ upgrade_route.image_config }}"
+        stdin: "{{ hlb_plan.upgrade.image_config }}"
       register: upgrade_images
       changed_when: false
       disrupts: nothing

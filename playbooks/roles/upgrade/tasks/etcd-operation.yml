@@ -7,5 +7,5 @@
   kubeadm_config:
     state: applied
     part: etcd
-    image: "{{ upgrade_route.etcd.image }}"
+    image: "{{ hlb_plan.upgrade.etcd_image }}"
   diff: false

@@ -1,4 +1,4 @@
-# Upgrades one node to the version in the inventory. upgrade.yml runs check.yml, begin.yml and download.yml on all nodes first.
+# Upgrades one node to the version in the inventory. upgrade.yml runs begin.yml and download.yml on all nodes first.
 # After an interrupted run, the running version of kubelet may differ from the installed one.
 - name: Read the versions of the cluster and of the running kubelet
   cluster_info:
@@ -17,7 +17,7 @@
   import_role:
     name: maintenance
   vars:
-    maintenance_due: "{{ upgrade_plan.due }}"
+    maintenance_due: "{{ hlb_visit.due and upgrade_plan.due }}"
     maintenance_preparation: ../upgrade/tasks/preparation.yml
     maintenance_operation: ../upgrade/tasks/operation.yml
     maintenance_evicts: true

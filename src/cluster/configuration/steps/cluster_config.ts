@@ -21,7 +21,7 @@ import {
   withProxyPatches,
   Workload,
 } from '../../kubeadm-config/stored.ts';
-import { findingsOf } from '../../model/finding.ts';
+import { findingsOf, obstacle, onHost } from '../../model/finding.ts';
 import { type Compared, settingsObstacles, unstoredKeys } from '../../kubeadm-config/rules.ts';
 import { unsupportedChanges } from '../../kubeadm-config/unsupported.ts';
 import { configuredEndpoint } from '../../model/settings/topology.ts';
@@ -45,11 +45,14 @@ import {
   findingsField,
   findingsFor,
   kubeadmVersion,
+  obstaclesBefore,
+  obstaclesField,
   offeredField,
   offeredIn,
   onlyReports,
   rejected,
   renderQuery,
+  refusalOf,
   settingsParams,
   sourceNeeds,
   type Sources,
@@ -332,7 +335,7 @@ function applying(p: Params, sources: Sources, seen: Seen): Plan {
   const cluster = compared(p, sources, seen);
   if (typeof cluster === 'string') return refuse(cluster);
   const obstacles = settingsObstacles('configure', cluster, erasesEdits(p));
-  if (obstacles.length > 0) return refuse(obstacles.join('\n'));
+  if (obstacles.length > 0) return refusalOf(obstacles);
   const changes = changingAll(p, sources, seen, cluster);
   if (!changes.ok) return refuse(changes.error);
   const due = targetsOf(p, cluster);
@@ -365,12 +368,25 @@ function upgrading(p: Params, sources: Sources, seen: Seen): Plan {
 }
 
 /** Runs on one control plane. `kubeadm_config` does the same for the files of each node. */
+function obstaclesIn(p: Params, seen: Seen, compare: () => ReturnType<typeof compared>) {
+  const unmoved = p.before === 'configure' ? unmovedEndpoint(p, seen) : undefined;
+  if (unmoved !== undefined) {
+    const reason = `The certificates would lose a name that nodes may use: ${unmoved}`;
+    return onHost(p.node.name, [obstacle('settings/pending', reason, 'Run move-endpoint.yml first')]);
+  }
+  return obstaclesBefore(p, () => {
+    const found = compare();
+    return (p.before === 'upgrade' ? keysProblem(p, found, seen) : undefined) ?? found;
+  });
+}
+
 export default defineStep({
   name: 'cluster_config',
   summary: "Compares kubeadm's ConfigMaps, kube-proxy and CoreDNS with the inventory, and changes them with a rollback",
   params,
   returns: z.object({
     findings: findingsField,
+    obstacles: obstaclesField,
     offered: offeredField,
     keys_problem: z.string().optional().meta({
       description: 'With `before: join`: why a new control plane would not read the encryption keys of this host',
@@ -393,16 +409,7 @@ export default defineStep({
       return rendering ? completing(rendering, seen) : refuse('Expected a version in the image of the API server');
     }
     if (p.state === 'upgraded') return upgrading(p, sources, seen);
-    const unmoved = p.before === 'configure' ? unmovedEndpoint(p, seen) : undefined;
-    if (unmoved !== undefined)
-      return refuse(`The certificates would lose a name that nodes may use: ${unmoved}`, {
-        help: 'Run move-endpoint.yml first',
-      });
-    if (p.state === 'compared')
-      return comparedPlan(p, () => {
-        const found = compared(p, sources, seen);
-        return (p.before === 'upgrade' ? keysProblem(p, found, seen) : undefined) ?? found;
-      });
+    if (p.state === 'compared') return comparedPlan(obstaclesIn(p, seen, () => compared(p, sources, seen)));
     return p.state === 'applied' ? applying(p, sources, seen) : recording(p, sources, seen);
   },
   result: (p, seen, made, done, inputs) => {
@@ -418,6 +425,7 @@ export default defineStep({
       const needed = [...new Set(stored.flatMap((one) => filesOfOperator(brought, one.clusterConfiguration)))];
       return {
         findings: [...move, ...ofRecord, ...findingsFor(p, found)],
+        ...(p.before !== undefined && { obstacles: obstaclesIn(p, seen, () => found) }),
         ...offeredIn(found),
         ...(problem !== undefined && { keys_problem: problem }),
         ...(p.before === 'join' && formerNames(seen).length > 0 && { former_names: formerNames(seen) }),

@@ -44,8 +44,11 @@ import {
   findingsField,
   findingsFor,
   kubeadmVersion,
+  obstaclesBefore,
+  obstaclesField,
   offeredField,
   offeredIn,
+  refusalOf,
   settingsParams,
   sourceNeeds,
   type Sources,
@@ -244,7 +247,7 @@ function applying(p: Params, sources: Sources, seen: Seen): Plan {
   const own = node?.comparisons.find(({ target }) => target === p.part);
   if (node === undefined || own === undefined) return plan([], { why: `the host has no ${p.part}` });
   const obstacles = settingsObstacles('configure', { ...node, comparisons: [own] }, erasesEdits(p));
-  if (obstacles.length > 0) return refuse(obstacles.join('\n'));
+  if (obstacles.length > 0) return refusalOf(obstacles);
   if (changesOf(own, erasesEdits(p)).length > 0)
     return plan([...changing(p, sources, seen, node, own), ...record(own.target, own.wanted, seen)]);
   if (editsOf(own).length > 0) return plan([], { why: `the hand edits of ${p.part} stay` });
@@ -367,6 +370,7 @@ export default defineStep({
   returns: z.object({
     joined: z.boolean().meta({ description: 'Whether the host has joined a cluster' }),
     findings: findingsField,
+    obstacles: obstaclesField,
     offered: offeredField,
     due: z.array(z.string()).meta({ description: 'With `compared`: the parts that `applied` would change' }),
     outdated: z.boolean().meta({ description: 'With `compared`: whether `applied` would change a part or its record' }),
@@ -385,7 +389,7 @@ export default defineStep({
   observe: (p, seen, inputs) => queries(p, observed.withKubeletDefaults(p, sourcesOf(p, inputs), seen), seen),
   plan: (p, seen, inputs) => {
     const sources = observed.withKubeletDefaults(p, sourcesOf(p, inputs), seen);
-    if (p.state === 'compared') return comparedPlan(p, () => compared(p, sources, seen));
+    if (p.state === 'compared') return comparedPlan(obstaclesBefore(p, () => compared(p, sources, seen)));
     if (p.state === 'restricted') return plan(observed.openFiles(p, seen).map(restricted));
     if (p.state === 'recovered') return recovering(p, seen);
     return { staged: staging, recorded: recording, applied: applying, rewritten: rewriting }[p.state](p, sources, seen);
@@ -404,6 +408,7 @@ export default defineStep({
     return {
       joined: seen.maybe(observed.joined)?.exists ?? true,
       findings: findingsFor(p, found),
+      ...(p.before !== undefined && { obstacles: obstaclesBefore(p, () => found) }),
       ...offeredIn(node),
       due: due.map(({ target }) => target),
       outdated:

@@ -1,18 +1,11 @@
 import { z } from 'zod';
-import { keyName, mayHavePlainText, nextRotation, ProviderSummary } from '../keys.ts';
+import { KeyState, keyName, nextRotation, restartsOfRotation } from '../keys.ts';
 import { int, required } from '../../../modules/contract/params.ts';
 import { plan, refuse } from '../../../modules/contract/plan.ts';
 import { defineStep } from '../../model/step.ts';
 
 const params = z.strictObject({
-  control_planes: required(
-    z
-      .array(
-        z.object({ host: z.string(), providers: z.array(ProviderSummary), reloads: z.boolean(), problem: z.string() }),
-      )
-      .min(1),
-    'The results of `encryption_info` of all control planes',
-  ),
+  control_planes: required(z.array(KeyState).min(1), 'The results of `encryption_info` of all control planes'),
   rotate_after: required(int({ min: 0 }), 'Days until a key is replaced; 0 replaces it whatever its age'),
 });
 
@@ -42,7 +35,6 @@ export default defineStep({
       rotation.next === 'continue'
         ? rotation
         : { key: due ? keyName(now) : '', holder: p.control_planes[0]?.host ?? '' };
-    const was_plain = due && p.control_planes.some(({ providers }) => mayHavePlainText(providers));
-    return { due, was_plain, needs_flags: due && p.control_planes.some((one) => !one.reloads), key, holder };
+    return { due, ...restartsOfRotation(p.control_planes, due), key, holder };
   },
 });

@@ -3,8 +3,9 @@ import { z } from 'zod';
 import { allows } from '../../model/finding-codes.ts';
 import { type Patch, patchesOf, type ShippedFile } from '../files.ts';
 import { ClusterModel, NodeModel } from '../../model/settings/model.ts';
-import { Finding, findingsOf } from '../../model/finding.ts';
-import { type Compared, settingsObstacles, settingsWork } from '../rules.ts';
+import { Finding, findingsOf, onHost, type Work } from '../../model/finding.ts';
+import { withRemedy } from '../../model/finding-text.ts';
+import { type Compared, refusedSetting, settingsObstacles, settingsWork } from '../rules.ts';
 import { command } from '../../../host/ask.ts';
 import type { Content } from '../../../host/change.ts';
 import { hashOf } from '../../../host/content.ts';
@@ -33,6 +34,11 @@ export const erasesEdits = (p: SettingsParams): boolean => allows(p.node, 'drift
 export type SettingsParams = z.output<z.ZodObject<typeof settingsParams>>;
 
 export const findingsField = z.array(Finding).meta({ description: 'With `compared`: what `hlb plan` lists' });
+
+export const obstaclesField = z
+  .array(Finding)
+  .optional()
+  .meta({ description: 'With `before`: what forbids that step' });
 
 export const offeredField = z.array(z.string()).optional().meta({
   description:
@@ -137,13 +143,21 @@ export function renderQuery(
   });
 }
 
-/** The plan of the state `compared`. A string stands for settings that kubeadm has rejected. */
-export function comparedPlan(p: SettingsParams, compare: () => Compared | string | undefined): Plan {
+/** Returns what forbids the step that `before` names. A string stands for settings that kubeadm has rejected. */
+export function obstaclesBefore(p: SettingsParams, compare: () => Compared | string | undefined): Finding[] {
   const compared = p.before === undefined ? undefined : compare();
-  if (p.before === undefined || compared === undefined) return plan([], { why: 'comparing changes nothing' });
-  const obstacles = typeof compared === 'string' ? [compared] : settingsObstacles(p.before, compared, erasesEdits(p));
-  return obstacles.length === 0 ? plan([], { why: 'the settings are no obstacle' }) : refuse(obstacles.join('\n'));
+  if (p.before === undefined || compared === undefined) return [];
+  return onHost(
+    p.node.name,
+    typeof compared === 'string' ? [refusedSetting(compared)] : settingsObstacles(p.before, compared, erasesEdits(p)),
+  );
 }
+
+export const refusalOf = (obstacles: readonly Work[]): Plan => refuse(obstacles.map(withRemedy).join('\n'));
+
+/** The plan of the state `compared`. */
+export const comparedPlan = (obstacles: readonly Work[]): Plan =>
+  obstacles.length === 0 ? plan([], { why: 'comparing changes nothing' }) : refusalOf(obstacles);
 
 export function findingsFor({ node }: SettingsParams, compared: Compared | string | undefined): Finding[] {
   if (compared === undefined) return [];

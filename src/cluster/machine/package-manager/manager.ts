@@ -1,6 +1,6 @@
 import type { Offer, PackageFormat, Source } from '../package-repository.ts';
 import type { Answer } from '../../model/snapshot.ts';
-import type { Change, ChangeOutcome, Run } from '../../../host/change.ts';
+import type { Change, Run } from '../../../host/change.ts';
 import type { AttemptQuery, CommandQuery, Observation } from '../../../host/observation.ts';
 import type { Seen } from '../../../modules/contract/define.ts';
 import type { PublicKeys } from '../../../modules/lib/openpgp.ts';
@@ -52,7 +52,7 @@ export interface PackageManager {
   /** Like `refresh`, but its exit code is 0 only if every repository has answered. */
   readonly refreshAll: Run;
   /** Returns what the outcome of `refresh` says about the other repositories; empty if all have answered. */
-  readonly complaint: (outcome: Extract<ChangeOutcome, { status: 'done' }>) => string;
+  readonly complaint: (outcome: { readonly code: number; readonly stderr: string }) => string;
   /** Updates the index of the repository in a file that hlb has written, and fails if it cannot. */
   readonly fetch: (path: string) => Run;
   /** What has to follow when `ownKey` was written. */

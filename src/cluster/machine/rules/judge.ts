@@ -1,6 +1,4 @@
-import { addTo } from '../../../core/lists-by-key.ts';
 import type { MachineCluster, Occasion } from '../../model/machine/inputs.ts';
-import type { Finding } from '../../model/finding.ts';
 import { allows } from '../../model/finding-codes.ts';
 import type { Machine, MachineView } from './rule.ts';
 import { machineRules } from './rules.ts';
@@ -30,14 +28,4 @@ export function judgeMachines(
         }),
     ),
   );
-}
-
-/** Returns one text for each finding, with all hosts that have it, and its command on a second line. */
-export function findingTexts(findings: readonly Finding[]): readonly string[] {
-  const hosts = new Map<string, string[]>();
-  for (const { host, reason, playbook, command, advice } of findings) {
-    const next = playbook === undefined ? (command ?? advice) : `hlb play ${playbook}`;
-    addTo(hosts, next === undefined ? reason : `${reason}\n  ${next}`, host);
-  }
-  return [...hosts].map(([text, names]) => `${names.join(', ')}: ${text}`);
 }

@@ -44,5 +44,5 @@ export function unsupported(view: MachineView, name: Unsupported, reason: string
   if (isAllowed(view, name)) return [];
   const advice = `${fix}; or, to try it anyway, add --allow unsupported/${name}`;
   const installs = view.before === 'upgrade' || !view.state.joined;
-  return [installs ? { refuses: true, reason, advice } : warning(reason, advice)];
+  return [installs ? { refuses: true, code: `unsupported/${name}`, reason, advice } : warning(reason, advice)];
 }

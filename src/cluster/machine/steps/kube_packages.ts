@@ -112,10 +112,7 @@ function planPackages(p: Params, view: RepositoryView, context: Context): Plan {
       why: 'the installation first removes the repository of hlb, which is damaged or configured twice',
     });
   const provision = provide(view);
-  if ('reason' in provision) {
-    const { help } = provision;
-    return p.state === 'available' && help !== undefined ? { ...provision, result: { help } } : provision;
-  }
+  if ('reason' in provision) return provision;
   const { changes, warnings, offers } = provision;
   if (p.state === 'available') return plan([], { why: 'the host can install the packages' });
   const versions = installed(view.manager).read(view.seen);
@@ -164,10 +161,7 @@ export default defineStep({
   name: 'kube_packages',
   summary: 'Installs and holds kubelet, kubeadm and kubectl with apt or dnf, and keeps their repository and its key',
   params,
-  returns: z.object({
-    ...refreshReturns,
-    help: z.string().optional().meta({ description: 'If `available` fails: what to do' }),
-  }),
+  returns: z.object(refreshReturns),
   downloads: true,
   convergence: () => 'converges',
   observe: (p, seen, _inputs, context) =>

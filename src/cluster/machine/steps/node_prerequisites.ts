@@ -109,7 +109,8 @@ function authenticated(seen: Seen): Plan {
   if (!/You must be logged in|\(Unauthorized\)/.test(login.fact.stderr))
     return plan([], { why: 'the API does not reject the credentials of kubelet' });
   return refuse(
-    `Expected the API to accept the credentials in ${kubeletKubeconfig}, found status 401, so kubelet would not work after its restart: ${complaintOf(login.fact)}\n  Repair the node first. "hlb plan" shows what is broken`,
+    `Expected the API to accept the credentials in ${kubeletKubeconfig}, found status 401, so kubelet would not work after its restart: ${complaintOf(login.fact)}`,
+    { help: 'Repair the node first. "hlb plan" shows what is broken' },
   );
 }
 

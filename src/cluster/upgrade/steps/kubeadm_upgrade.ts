@@ -71,7 +71,7 @@ export default defineStep({
     const [cluster, versions] = [clusterVersionOf(seen(configQuery(seen))), versionsOf(seen)];
     if (!cluster.answered) return refuse(cluster.reason);
     if (!versions.answered) return refuse(versions.reason);
-    // `cluster_check` has checked the version skew and etcd, before the new kubeadm was installed.
+    // The planner has checked the version skew and etcd, before the new kubeadm was installed.
     const { kubeadm } = versions.value;
     if (p.command === 'node' && !sameVersion(cluster.value, p.version))
       return refuse(`The cluster is ${cluster.value}: "apply" comes first, on one control plane`);

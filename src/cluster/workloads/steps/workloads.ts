@@ -20,7 +20,7 @@ const params = z.strictObject({
     '`admitted` waits until the cluster is fit for a drain. `drained` moves the pods off cordoned nodes. `settled` waits until what was ready is ready again. `released` removes what hlb has put on these nodes and their pods, or without `nodes` on all',
   ),
   nodes: withDefault(computed(z.array(Node)), [], 'The `hlb_node` of each node of the batch'),
-  announced: withDefault(computed(Announced), Announced.parse({}), 'What `rollout_check` has returned as `announced`'),
+  announced: withDefault(computed(Announced), Announced.parse({}), 'What the plan has announced about the workloads'),
   afterwards: withDefault(choice(afterDrain), 'returns', 'What becomes of the nodes'),
   cluster: clusterParam(ClusterModel.pick({ maintenance_conditions: true, timeout_factor: true })),
 });

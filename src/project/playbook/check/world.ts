@@ -1,3 +1,5 @@
+import type { z } from 'zod';
+import { ClusterWork, Visit } from '../../../cluster/operations/plan.ts';
 import { ClusterModel, NodeModel } from '../../../cluster/model/settings/model.ts';
 import { Judged } from '../../../cluster/rules/judge.ts';
 import { clusterGroups } from '../../../cluster/model/settings/topology.ts';
@@ -199,12 +201,15 @@ export function sourcesOf(view: View, layers: readonly Sources[], name: string):
   return isBuiltIn(name) || isFact(world, name) ? [...found, anything] : found;
 }
 
-/** Returns the source of `hlb_cluster` or `hlb_node`. */
-export const modelSource = perKey(
-  (name: string): Source => ({
-    type: typeOfSchema(name === 'hlb_cluster' ? ClusterModel : name === 'hlb_node' ? NodeModel : Judged),
-  }),
-);
+const modelSchemas: Readonly<Record<string, z.ZodType>> = {
+  hlb_cluster: ClusterModel,
+  hlb_node: NodeModel,
+  hlb_plan: ClusterWork,
+  hlb_visit: Visit,
+};
+
+/** Returns the source of a variable that describes the cluster or the plan. */
+export const modelSource = perKey((name: string): Source => ({ type: typeOfSchema(modelSchemas[name] ?? Judged) }));
 
 /** A role of the play appears twice: as the task's own role and as one that the whole play sees. */
 function joined(sources: readonly Source[], more: readonly Source[]): readonly Source[] {

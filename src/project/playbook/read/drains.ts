@@ -3,11 +3,10 @@ import type { Variables } from '../../../language/vars/term.ts';
 import { parseYaml } from '../../../language/yaml/parse.ts';
 import type { Loading } from '../loading.ts';
 import { leaves } from '../select.ts';
-import { tasksIn } from '../tasks-in.ts';
 import type { Entry, Play } from '../tree.ts';
 import { readPlay } from './play.ts';
 
-// Adds the steps of `hlb drain` to an operation with `stops: node`.
+// Adds the steps of `hlb drain` to an operation with `stops: node` and without a planner.
 
 const input = 'maintenance_evicts';
 
@@ -29,8 +28,7 @@ gather_facts: false
 check_mode: true
 tasks:
   - name: List the obstacles and the workloads
-    import_role: {name: rollout_check, tasks_from: judge}
-    vars: {rollout_check_drains: "{{ maintenance_planned | default(false) }}"}`;
+    import_role: {name: maintenance, tasks_from: check-drains}`;
 
 /** The tasks of a rollout run between `pre_tasks` and `post_tasks`. */
 const draining = `
@@ -82,19 +80,13 @@ function withDrainedRollouts(play: Play, read: Read): Play {
   return { ...play, vars, sections: play.sections.map((one) => ({ ...one, entries: inside(one.entries) })) };
 }
 
-/**
- * Drains the nodes of each batch, and lists the impact before the first rollout. A playbook with the role `rollout_check`
- * chooses the nodes to drain itself, as the shipped ones do.
- */
+/** Drains the nodes of each batch, and lists the impact before the first rollout. */
 export function withDrains(loading: Loading, plays: readonly Play[]): readonly Play[] {
   const { shippedFolder } = loading.options;
   const own = plays.filter(({ operation }) => operation === undefined);
   const rollouts = own.filter((play) => play.rolling !== undefined || hasRollout(entriesOf(play)));
   const [first] = rollouts;
-  const checksItself = own.some((play) =>
-    tasksIn(entriesOf(play)).some(({ module }) => module.name === 'rollout_check'),
-  );
-  if (shippedFolder === undefined || first === undefined || checksItself) return plays;
+  if (shippedFolder === undefined || first === undefined) return plays;
   // The roles are found beside this path, whichever roles the project has.
   const path = `${shippedFolder}/(the drain)`;
   const read: Read = (text, id, keywords) => {

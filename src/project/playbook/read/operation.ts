@@ -6,6 +6,7 @@ import {
   hostChoices,
   joiningHosts,
   nodeGroups,
+  plannerNames,
   stoppedParts,
   surveyScopes,
 } from '../../../cluster/model/operation.ts';
@@ -39,7 +40,7 @@ export function withOperation(
   const ofSteps = [own.danger, ...plays.filter(isStep).map((play) => play.operation?.danger)];
   const danger = dangers.findLast((one) => ofSteps.includes(one)) ?? own.danger;
   const operation = { ...own, danger, inputs, needsStackedEtcd };
-  return (own.stops === 'node' ? withDrains(loading, plays) : plays).map((play) => {
+  return (own.stops === 'node' && own.planner === undefined ? withDrains(loading, plays) : plays).map((play) => {
     const varsSchema = { at: item.at, options: new Map([...inputs, ...(play.varsSchema?.options ?? [])]) };
     // The survey has read the hosts. The plays of an imported file keep their own default.
     const isOwn = play.at.source === item.at.source;
@@ -66,6 +67,7 @@ function readOperation(loading: Loading, node: YamlNode, path: string): Declared
     warning: read('warning', literalText) ?? '',
     hosts: removes === undefined ? (word('hosts', hostChoices) ?? 'any') : 'named',
     removes,
+    planner: word('planner', plannerNames),
     stops: word('stops', stoppedParts),
     surveys: word('surveys', surveyScopes) ?? 'all',
     needsStackedEtcd: read('needs_stacked_etcd', literalBoolean) ?? false,

@@ -3,6 +3,7 @@ import {
   hostChoices,
   joiningHosts,
   nodeGroups,
+  plannerNames,
   stoppedParts,
   surveyScopes,
 } from '../../../cluster/model/operation.ts';
@@ -61,6 +62,12 @@ export const operationKeys: readonly Key[] = [
   key('inputs', 'anything', 'The variables that -e may set besides settings, in the form of vars_schema.'),
   key('hosts', 'literal-text', 'named requires host names in --limit, and all refuses --limit.', hostChoices),
   key('removes', 'literal-text', 'The group from which the hosts of --limit are removed.', nodeGroups),
+  key(
+    'planner',
+    'literal-text',
+    'The built-in planner that sets hlb_plan and hlb_visit, and refuses before the first task.',
+    plannerNames,
+  ),
   key('stops', 'literal-text', 'What the rollouts stop. Those without "guard" get the guards for it.', stoppedParts),
   key('repairs', 'list', 'The codes of the faults that must be gone afterwards.'),
   key('despite', 'list', 'The faults that do not block it: all, codes, or parts such as etcd. ! marks an exception.'),

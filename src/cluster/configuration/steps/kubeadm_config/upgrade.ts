@@ -93,7 +93,8 @@ function checking({ cluster }: Params, seen: Seen): Plan {
   );
   if (found.length === 0) return plan([], { why: 'no flag rules out an emulation' });
   return refuse(
-    `An emulated version has no alpha features, so these flags rule out a reversible upgrade: ${found.join(', ')}\n  Remove them, or upgrade without --reversible`,
+    `An emulated version has no alpha features, so these flags rule out a reversible upgrade: ${found.join(', ')}`,
+    { help: 'Remove them, or upgrade without --reversible' },
   );
 }
 

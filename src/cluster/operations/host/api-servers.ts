@@ -1,12 +1,12 @@
 import { z } from 'zod';
-import type { ApiServer } from '../../../model/settings/model.ts';
-import type { DeprecatedApi } from '../../rollout.ts';
-import { type Answer, answered, unanswered } from '../../../model/snapshot.ts';
-import { attempt, command } from '../../../../host/ask.ts';
-import type { Seen } from '../../../../modules/contract/define.ts';
-import { adminKubeconfig } from '../../../../modules/contract/kubernetes.ts';
-import { complaintOf, kubectlObject, kubectlQuery } from '../../../objects/kubectl.ts';
-import { ownServerWords } from '../../../encryption/host/own-api-server.ts';
+import type { ApiServer } from '../../model/settings/model.ts';
+import type { DeprecatedApi } from '../disruption.ts';
+import { type Answer, answered, unanswered } from '../../model/snapshot.ts';
+import { attempt, command } from '../../../host/ask.ts';
+import type { Seen } from '../../../modules/contract/define.ts';
+import { adminKubeconfig } from '../../../modules/contract/kubernetes.ts';
+import { complaintOf, kubectlObject, kubectlQuery } from '../../objects/kubectl.ts';
+import { ownServerWords } from '../../encryption/host/own-api-server.ts';
 
 const metric = 'apiserver_requested_deprecated_apis';
 /** The metrics have megabytes, so they are filtered on the host. */

@@ -5,10 +5,10 @@ import {
   type Through,
   usedEndpoint,
   waysOf,
-} from '../../../balancer/used-endpoint.ts';
-import type { Observation } from '../../../../host/observation.ts';
-import type { Seen } from '../../../../modules/contract/define.ts';
-import type { ClusterModel } from '../../../model/settings/model.ts';
+} from '../../balancer/used-endpoint.ts';
+import type { Observation } from '../../../host/observation.ts';
+import type { Seen } from '../../../modules/contract/define.ts';
+import type { ClusterModel } from '../../model/settings/model.ts';
 
 export function endpointQueries({ api_servers }: ClusterModel, seen: Seen): readonly Observation[] {
   const fact = seen.maybe(endpointsQuery);

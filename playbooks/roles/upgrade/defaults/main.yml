@@ -1,2 +1,0 @@
-# "upgrade", "reversible", "undo" or "finish".
-upgrade_direction: upgrade
