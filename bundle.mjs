@@ -46,7 +46,7 @@ const programs = {
 await build({ ...common, entryPoints: programs, outdir: 'dist/bundle', format: 'esm' });
 
 /** The package contains only the type declarations that `hlb`, `hlb/module` and `hlb/testing` need, directly or indirectly. */
-const declared = new Set(['cli/library/api.d.ts', 'module/api.d.ts', 'testing/api.d.ts']);
+const declared = new Set(['cli/library/api.d.ts', 'modules/contract/api.d.ts', 'modules/testing/api.d.ts']);
 for (const file of declared) {
   const text = await readFile(`dist/${file}`, 'utf8');
   for (const [, path] of text.matchAll(/(?:from|import\()\s*['"](\.[^'"]+)\.[jt]s['"]/g))
