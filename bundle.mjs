@@ -55,8 +55,12 @@ for (const file of declared) {
   await writeFile(`dist/types/${file}`, text);
 }
 
-// The steady client of the tests, where the lab looks for its client programs.
-await build({ ...common, entryPoints: ['test/rig/steady-program.ts'], outdir: 'dist/lab/clients', format: 'esm' });
+// The client programs of the tests and the demo, which test/clients/child.ts starts. The package does not contain them.
+const clients = {
+  'cluster-program': 'test/clients/cluster-program.ts',
+  'steady-program': 'test/rig/steady-program.ts',
+};
+await build({ ...common, entryPoints: clients, outdir: 'dist/clients', format: 'esm' });
 
 // Test doubles, which the lab of a checkout runs instead of Kubernetes. The package does not contain them.
 const doubles = ['kubelet', 'kubeadm', 'kubectl', 'crictl'];

@@ -4,7 +4,7 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { generateX25519Identity, identityToRecipient } from 'age-encryption';
 import { snapshotIn } from './backups.ts';
 import { type Document, parseDocument } from 'yaml';
-import { deployWorkload } from '../../src/lab/clients/workload.ts';
+import { deployWorkload } from '../clients/workload.ts';
 import { labGone, noKubernetesReason } from '../rig/lab.ts';
 import { losesNone } from '../rig/lose-none.ts';
 import { selected, skipFor } from '../rig/selection.ts';

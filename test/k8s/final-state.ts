@@ -1,5 +1,5 @@
 import { expect, vi } from 'vitest';
-import { namespace } from '../../src/lab/clients/workload.ts';
+import { namespace } from '../clients/workload.ts';
 import type { Cluster } from '../rig/cluster.ts';
 import type { Hosts } from '../rig/inventory-of.ts';
 import { expectHardened } from './hardening.ts';

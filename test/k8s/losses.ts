@@ -1,12 +1,6 @@
 import { expect } from 'vitest';
-import {
-  ClientKind,
-  type ClientReport,
-  type ClientTotal,
-  mostExamples,
-  totalsByKind,
-} from '../../src/lab/clients/report.ts';
-import { degradedService, lostBy, type Measurement, missingTraffic } from '../../src/lab/clients/verdict.ts';
+import { ClientKind, type ClientReport, type ClientTotal, mostExamples, totalsByKind } from '../clients/report.ts';
+import { degradedService, lostBy, type Measurement, missingTraffic } from '../clients/verdict.ts';
 import type { Figures } from '../runner/record.ts';
 
 /** Losses that an operation cannot avoid, and that docs/guide/safety.md announces. */

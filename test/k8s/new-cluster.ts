@@ -1,4 +1,4 @@
-import { deployWorkload } from '../../src/lab/clients/workload.ts';
+import { deployWorkload } from '../clients/workload.ts';
 import { type Cluster, clusterOn } from '../rig/cluster.ts';
 import type { Hosts } from '../rig/inventory-of.ts';
 import { labFor } from '../rig/lab.ts';

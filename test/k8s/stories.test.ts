@@ -1,7 +1,7 @@
 import { afterAll, describe, expect, it } from 'vitest';
-import { measure } from '../../src/lab/clients/cluster.ts';
-import type { Measurement } from '../../src/lab/clients/verdict.ts';
-import { deployWorkload } from '../../src/lab/clients/workload.ts';
+import { measure } from '../clients/cluster.ts';
+import type { Measurement } from '../clients/verdict.ts';
+import { deployWorkload } from '../clients/workload.ts';
 import type { Cluster } from '../rig/cluster.ts';
 import type { Hosts } from '../rig/inventory-of.ts';
 import { labGone, noKubernetesReason } from '../rig/lab.ts';

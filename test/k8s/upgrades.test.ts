@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it, type TestContext } from 'vitest';
-import { measure } from '../../src/lab/clients/cluster.ts';
+import { measure } from '../clients/cluster.ts';
 import { type Cluster, until } from '../rig/cluster.ts';
 import { labGone, noKubernetesReason } from '../rig/lab.ts';
 import { selected, skipFor } from '../rig/selection.ts';

@@ -1,7 +1,7 @@
 import { get } from 'node:http';
 import { connect, type Socket } from 'node:net';
 import { connect as connectTls, createSecureContext } from 'node:tls';
-import { awakeClock, patienceMs } from '../../src/lab/clients/clock.ts';
+import { awakeClock, patienceMs } from '../clients/clock.ts';
 import type { ClientLine } from './steady.ts';
 
 /**

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { runningLeader } from '../../src/lab/host.ts';
 import type { LabIo, LabName } from '../../src/lab/options.ts';
-import { endedEarly, startProgram } from '../../src/lab/clients/child.ts';
+import { endedEarly, startProgram } from '../clients/child.ts';
 
 const Lost = z.strictObject({
   type: z.literal('lost'),

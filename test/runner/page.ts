@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { ClientKind } from '../../src/lab/clients/report.ts';
-import { lostBy, sentBy } from '../../src/lab/clients/verdict.ts';
+import { ClientKind } from '../clients/report.ts';
+import { lostBy, sentBy } from '../clients/verdict.ts';
 import { type Figures, Row, rowsFile, shippedPlaybooks } from './record.ts';
 import { suites } from './suites.ts';
 

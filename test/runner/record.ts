@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { ClientTotal } from '../../src/lab/clients/report.ts';
+import { ClientTotal } from '../clients/report.ts';
 import { changedSince, git, isDocument, testsOf } from './changes.ts';
 import { suites } from './suites.ts';
 

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
-import { namespace } from '../../../src/lab/clients/workload.ts';
+import { namespace } from '../../clients/workload.ts';
 import { type Cluster, reinstall } from '../../rig/cluster.ts';
 import type { Hosts } from '../../rig/inventory-of.ts';
 import { altered, backUp, newKey, reading } from '../backups.ts';

@@ -2,7 +2,7 @@ import { appendFileSync, statSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, vi } from 'vitest';
 import { z } from 'zod';
-import { deployWorkload } from '../../../src/lab/clients/workload.ts';
+import { deployWorkload } from '../../clients/workload.ts';
 import { standaloneDropIn } from '../../../src/modules/contract/kubernetes.ts';
 import type { Cluster } from '../../rig/cluster.ts';
 import { selection } from '../../rig/selection.ts';

@@ -192,8 +192,8 @@ describe('The track record', () => {
     expect(obstacles()).toEqual(['demo has not run']);
     expect(obstacles({ ...row, passed: false })).toEqual([`demo failed on ${start}`]);
     expect(obstacles({ ...row, commit: 'abcd1234' })).toEqual([expect.stringContaining('this clone lacks')]);
-    await commit('src/cli/demo/main.ts');
-    expect(obstacles(row)).toEqual([`demo passed on ${start}, before a change to src/cli/demo/main.ts`]);
+    await commit('tools/demo/main.ts');
+    expect(obstacles(row)).toEqual([`demo passed on ${start}, before a change to tools/demo/main.ts`]);
   });
 
   it('finds the changes of a branch: both names of a moved file, and none that only its base has', async () => {

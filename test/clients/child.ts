@@ -1,11 +1,11 @@
 import { spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import type { Writable } from 'node:stream';
-import { fileURLToPath } from 'node:url';
-import { prioritize } from '../cgroups.ts';
-import { problem } from '../problem.ts';
+import { prioritize } from '../../src/lab/cgroups.ts';
+import { packageRoot } from '../../src/lab/files.ts';
+import { problem } from '../../src/lab/problem.ts';
 
 type Program = 'steady-program' | 'cluster-program';
 
@@ -44,13 +44,10 @@ export function endedEarly(host: string): Error {
   return problem('lab/command-failed', `Expected the clients on "${host}" to run until stopped, but they ended before`);
 }
 
-/** Returns the path of a compiled program: beside this file if this file is compiled too, otherwise in dist. */
+/** Returns the path of a program that bundle.mjs has built. */
 function pathOf(program: Program): string {
-  const here = dirname(fileURLToPath(import.meta.url));
-  const path = [here, join(here, '../../../dist/lab/clients')]
-    .map((dir) => join(dir, `${program}.js`))
-    .find(existsSync);
-  if (path === undefined)
+  const path = join(packageRoot(), 'dist/clients', `${program}.js`);
+  if (!existsSync(path))
     throw problem('lab/not-built', 'Expected the compiled clients of the lab', 'Run "npm run build" first');
   return path;
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { type Half, missingDifference, missingWork } from '../../../src/cli/demo/comparison.ts';
-import { ClientKind, type ClientReport } from '../../../src/lab/clients/report.ts';
-import type { Measurement } from '../../../src/lab/clients/verdict.ts';
+import { type Half, missingDifference, missingWork } from '../../../tools/demo/comparison.ts';
+import { ClientKind, type ClientReport } from '../../clients/report.ts';
+import type { Measurement } from '../../clients/verdict.ts';
 import { brokenPromises } from '../../k8s/balancers.ts';
 import { expectNoLoss, expectOutage, leaderElection, replacedBalancers } from '../../k8s/losses.ts';
 

@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
-import { isAlive } from '../processes.ts';
+import { isAlive } from '../../src/lab/processes.ts';
 import { type GroupLine, GroupSpec, startGroup } from './group.ts';
 
 /**

@@ -1,6 +1,6 @@
 import { createSecureContext } from 'node:tls';
 import { z } from 'zod';
-import { isAlive } from '../processes.ts';
+import { isAlive } from '../../src/lab/processes.ts';
 import { awakeClock } from './clock.ts';
 import { type ClientKind, ClientTotal } from './report.ts';
 import { lastingConnection, type Outcome, overNewConnection, type Target } from './requests.ts';

@@ -1,5 +1,5 @@
-import { ClientKind } from '../../lab/clients/report.ts';
-import { degradedService, lostBy, type Measurement, missingTraffic, sentBy } from '../../lab/clients/verdict.ts';
+import { ClientKind } from '../../test/clients/report.ts';
+import { degradedService, lostBy, type Measurement, missingTraffic, sentBy } from '../../test/clients/verdict.ts';
 
 /** The backends that the running haproxy of each node lists, such as "cp1 cp2", by node. */
 export type Backends = ReadonlyMap<string, string>;

@@ -1,9 +1,9 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { leaderOf, runningLeader } from '../host.ts';
-import type { LabIo, LabName } from '../options.ts';
-import { labFiles, labPlaces } from '../places.ts';
-import { problem } from '../problem.ts';
-import { identify, isAlive } from '../processes.ts';
+import { leaderOf, runningLeader } from '../../src/lab/host.ts';
+import type { LabIo, LabName } from '../../src/lab/options.ts';
+import { labFiles, labPlaces } from '../../src/lab/places.ts';
+import { problem } from '../../src/lab/problem.ts';
+import { identify, isAlive } from '../../src/lab/processes.ts';
 import { type Child, endedEarly, startProgram } from './child.ts';
 import { patienceMs } from './clock.ts';
 import { GroupLine, type GroupSpec } from './group.ts';

@@ -2,24 +2,25 @@ import { spawn } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { parseArgs } from 'node:util';
-import { configName, podLayout, socketName } from '../../cluster/model/balancer-layout.ts';
-import { parseServersState } from '../../cluster/balancer/haproxy/servers-state.ts';
-import { quote } from '../../host/quote.ts';
-import { measure } from '../../lab/clients/cluster.ts';
-import { deployWorkload } from '../../lab/clients/workload.ts';
-import { labDown, labExec, labUp } from '../../lab/lab.ts';
-import type { LabIo } from '../../lab/options.ts';
-import { labFiles, labPlaces } from '../../lab/places.ts';
-import { caught, LabProblem, problem } from '../../lab/problem.ts';
-import { labRequirements } from '../../lab/requirements.ts';
-import { must } from '../../lab/run.ts';
+import { configName, podLayout, socketName } from '../../src/cluster/model/balancer-layout.ts';
+import { parseServersState } from '../../src/cluster/balancer/haproxy/servers-state.ts';
+import { quote } from '../../src/host/quote.ts';
+import { measure } from '../../test/clients/cluster.ts';
+import { deployWorkload } from '../../test/clients/workload.ts';
+import { packageRoot } from '../../src/lab/files.ts';
+import { labDown, labExec, labUp } from '../../src/lab/lab.ts';
+import type { LabIo } from '../../src/lab/options.ts';
+import { labFiles, labPlaces } from '../../src/lab/places.ts';
+import { caught, LabProblem, problem } from '../../src/lab/problem.ts';
+import { labRequirements } from '../../src/lab/requirements.ts';
+import { must } from '../../src/lab/run.ts';
 import { type Backends, backendsTable, type Half, lossesTable, missingDifference, missingWork } from './comparison.ts';
 
 /**
  * The program of `npm run demo`: on real Kubernetes, every balancer changes twice while clients use the API and a workload,
  * once with hlb and once the usual way. `--keep` leaves the hosts running.
  */
-const project = join(import.meta.dirname, '..', '..', '..');
+const project = packageRoot();
 const name = 'demo';
 const shape = { controlPlanes: 3, workers: 1, balancers: 0 };
 const hosts = ['cp1', 'cp2', 'cp3', 'w1'];

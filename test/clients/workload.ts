@@ -1,13 +1,13 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { tried } from '../../core/result.ts';
-import { labExec } from '../lab.ts';
-import type { LabIo, LabName } from '../options.ts';
-import { labPlaces } from '../places.ts';
-import { caught, LabProblem, problem } from '../problem.ts';
-import { commandLine } from '../processes.ts';
-import { labHosts } from '../shape.ts';
-import { readState } from '../state.ts';
+import { tried } from '../../src/core/result.ts';
+import { labExec } from '../../src/lab/lab.ts';
+import type { LabIo, LabName } from '../../src/lab/options.ts';
+import { labPlaces } from '../../src/lab/places.ts';
+import { caught, LabProblem, problem } from '../../src/lab/problem.ts';
+import { commandLine } from '../../src/lab/processes.ts';
+import { labHosts } from '../../src/lab/shape.ts';
+import { readState } from '../../src/lab/state.ts';
 
 export const namespace = 'hlb-clients';
 const image = 'docker.io/library/busybox:1.37';
