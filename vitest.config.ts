@@ -17,7 +17,7 @@ const onLabHosts = { testTimeout: 3_600_000, hookTimeout: 1_800_000, fileParalle
 const named = suites.flatMap(({ files }) => files.filter((file) => !file.includes('*')));
 
 /** These files wait a minute or more for real timers. At the end of a run, they would leave the processors idle. */
-const waiting = ['unit/ha/open-sessions', 'unit/engine/probe', 'ssh/session'];
+const waiting = ['unit/cluster/balancer/open-sessions', 'unit/engine/probe', 'ssh/session'];
 
 class WaitingFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {

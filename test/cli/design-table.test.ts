@@ -7,7 +7,7 @@ import { lines, setupHlb } from '../rig/hlb.ts';
 // - Another hostPath or readOnly of a volume made no restart due: test/unit/cluster/kubeadm-config/node.test.ts.
 // - bootstrap.yml and "hlb plan" ignored the flags and names of the API server: the same file.
 // - A registered name of bootstrap.yml hid a variable of migrate-balancers.yml: test/lab/migrate-balancers.test.ts.
-// - "hlb check" accepted selectattr('lerner'): test/unit/playbook/element-fields.test.ts.
+// - "hlb check" accepted selectattr('lerner'): test/unit/project/playbook/element-fields.test.ts.
 
 const inventory = (...more: readonly string[]): string =>
   lines('[control_plane]', 'cp1 node_address=127.0.0.1', 'cp2 node_address=127.0.0.2', '[workers]', 'w1', ...more);

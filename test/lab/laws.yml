@@ -255,7 +255,7 @@
 - kubeadm_reset: {}
   story: reset
 - haproxy_server: {}
-  elsewhere: test/unit/modules/haproxy-server.test.ts
+  elsewhere: test/unit/cluster/balancer/haproxy-server.test.ts
 - reboot: {}
   law: always
 - command: { cmd: "true" }

@@ -5,7 +5,7 @@ import { parse } from 'yaml';
 import { z } from 'zod';
 import { ansibleCore } from '../rig/ansible-core.ts';
 import { ansibleAnswers } from '../rig/recordings.ts';
-import { load, registry } from '../unit/playbook/harness.ts';
+import { load, registry } from '../unit/project/playbook/harness.ts';
 
 const Routes = z.looseObject({ plugin_routing: z.looseObject({ modules: z.record(z.string(), z.unknown()) }) });
 

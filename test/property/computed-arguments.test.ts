@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { isJsonObject } from '../../src/core/value.ts';
 import { builtinModules } from '../../src/project/builtin-modules.ts';
 import { readCases } from '../../src/modules/testing/read-cases.ts';
-import { said } from '../unit/playbook/harness.ts';
+import { said } from '../unit/project/playbook/harness.ts';
 
 const golden = join(import.meta.dirname, '../golden/modules');
 

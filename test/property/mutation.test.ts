@@ -9,8 +9,8 @@ import { loadPlaybooks } from '../../src/project/playbook/load.ts';
 import { doubled, withEntryBefore, without, withValue } from '../rig/mutation/entries.ts';
 import { type Site, sitesOf, type ValueType } from '../rig/mutation/sites.ts';
 import { applied, chosen, createRandom, type Edit, lineOf, misspelled, sample } from '../rig/mutation/text.ts';
-import { filesIn } from '../unit/playbook/disk.ts';
-import { lines, registry } from '../unit/playbook/harness.ts';
+import { filesIn } from '../unit/project/playbook/disk.ts';
+import { lines, registry } from '../unit/project/playbook/harness.ts';
 
 /** Give another to see other mutants: HLB_MUTATION_SEED=7 npx vitest run --project mutation */
 const seed = Number(process.env['HLB_MUTATION_SEED'] ?? 20261122);

@@ -8,8 +8,8 @@ import { keywords } from '../../src/project/playbook/keywords.ts';
 import { isSelected } from '../../src/project/playbook/select.ts';
 import type { Playbook } from '../../src/project/playbook/tree.ts';
 import { parseYaml } from '../../src/language/yaml/parse.ts';
-import { load, registry, tasksOf } from '../unit/playbook/harness.ts';
-import { gatherInventory } from '../unit/playbook/inventory.ts';
+import { load, registry, tasksOf } from '../unit/project/playbook/harness.ts';
+import { gatherInventory } from '../unit/project/playbook/inventory.ts';
 
 const inventory = gatherInventory(['web', 'db']);
 

@@ -5,7 +5,7 @@ import { createAnswers } from '../../src/engine/controller/ask.ts';
 import { evaluateArguments } from '../../src/engine/task/arguments.ts';
 import type { Task } from '../../src/project/playbook/tree.ts';
 import { environment } from '../rig/expr-environment.ts';
-import { task } from '../unit/playbook/harness.ts';
+import { task } from '../unit/project/playbook/harness.ts';
 
 const text = fc.constantFrom('plain', '{{ inventory_hostname }}', 'on {{ inventory_hostname }}', '{{ omit }}', '0644');
 const mode = fc.constantFrom<Json>('0644', '0600', 'u+x', '{{ "0600" if inventory_hostname == "h1" else "0644" }}');

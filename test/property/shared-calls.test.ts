@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type Given, sharedByCalls } from '../../src/engine/task/shared-calls.ts';
 import type { Context } from '../../src/modules/contract/define.ts';
-import { task } from '../unit/playbook/harness.ts';
+import { task } from '../unit/project/playbook/harness.ts';
 
 const command = task('- command: /bin/true');
 const callWith = (params: unknown, context: Context): Given => ({

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { formatDiagnostics } from '../../../src/core/diagnostic-text.ts';
 import { playbookCodes } from '../../../src/project/playbook/codes.ts';
-import { loadFolder } from '../../unit/playbook/disk.ts';
+import { loadFolder } from '../../unit/project/playbook/disk.ts';
 
 /** What is said about the playbook `site.yml` of a folder, with the inventory `hosts.yml` beside it or that of all cases. */
 async function said(folder: string): Promise<string> {
@@ -12,7 +12,7 @@ async function said(folder: string): Promise<string> {
   return formatDiagnostics(diagnostics, 'text', { color: false });
 }
 
-/** These need --start-at-task or many files, see start.test.ts and limits.test.ts in test/unit/playbook. */
+/** These need --start-at-task or many files, see start.test.ts and limits.test.ts in test/unit/project/playbook. */
 const elsewhere = ['playbook/skipped-variable', 'playbook/too-large'];
 
 for (const layer of ['playbook', 'args']) {

@@ -26,8 +26,8 @@ import { readYaml } from '../../../src/project/inventory/yaml.ts';
 import { createPage } from '../../../src/report/html/page.ts';
 import { createFramedShell, type FrameOutcome } from '../../../src/host/transport/framed-shell.ts';
 import { parseYaml } from '../../../src/language/yaml/parse.ts';
-import { load } from '../../unit/playbook/harness.ts';
-import { gatherInventory } from '../../unit/playbook/inventory.ts';
+import { load } from '../../unit/project/playbook/harness.ts';
+import { gatherInventory } from '../../unit/project/playbook/inventory.ts';
 import { environment, placeIn } from '../expr-environment.ts';
 
 /** A parser of untrusted or possibly damaged text. */

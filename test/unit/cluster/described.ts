@@ -1,7 +1,7 @@
 import type { ClusterModel, NodeModel } from '../../../src/cluster/model/settings/model.ts';
 import { readCluster } from '../../../src/project/inventory/cluster/read-cluster.ts';
 import type { Surroundings } from '../../../src/project/inventory/host-scope.ts';
-import { load } from '../inventory/fixture.ts';
+import { load } from '../project/inventory/fixture.ts';
 
 export interface Described {
   readonly cluster: ClusterModel;

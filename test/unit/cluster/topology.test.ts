@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { readExtraVars } from '../../../src/cli/input/extra-vars.ts';
 import { readCluster } from '../../../src/project/inventory/cluster/read-cluster.ts';
-import { load } from '../inventory/fixture.ts';
+import { load } from '../project/inventory/fixture.ts';
 import { modelOf, nothingAround } from './described.ts';
 
 const hosts = `

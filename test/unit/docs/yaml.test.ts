@@ -6,7 +6,7 @@ import { parse } from 'yaml';
 import type { Diagnostic } from '../../../src/core/diagnostic.ts';
 import { formatDiagnostics } from '../../../src/core/diagnostic-text.ts';
 import { loadInventory } from '../../../src/project/inventory/load.ts';
-import { indent, load } from '../playbook/harness.ts';
+import { indent, load } from '../project/playbook/harness.ts';
 import { checked } from './checked.ts';
 import { type Fence, fences } from './pages.ts';
 

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Event } from '../../../src/core/events.ts';
 import { createExitCode } from '../../../src/engine/flow/exit-code.ts';
 import { newHostState } from '../../../src/engine/host-state.ts';
-import { task } from '../playbook/harness.ts';
+import { task } from '../project/playbook/harness.ts';
 import { hostResult } from '../report/events.ts';
 
 const refusal: Event = { type: 'guard-verdict', at: 0, playId: 'p', guard: 'g', verdict: 'refuse', message: '' };

@@ -5,7 +5,7 @@ import { readPlaybook } from '../../../src/project/playbook/read/playbook.ts';
 import type { Play } from '../../../src/project/playbook/tree.ts';
 import { localFiles } from '../../../src/system/files.ts';
 import { constantOf } from '../../../src/language/vars/constant.ts';
-import { lines, optionsOf, tasksOf } from './harness.ts';
+import { lines, optionsOf, tasksOf } from '../project/playbook/harness.ts';
 
 /** Reads a playbook of this text, or a shipped one. */
 function read(path: string, text?: string): readonly Play[] {

@@ -14,7 +14,7 @@ import type { Include, Play, Role, Task } from '../../../src/project/playbook/tr
 import { constantOf } from '../../../src/language/vars/constant.ts';
 import type { Term, Variables } from '../../../src/language/vars/term.ts';
 import { termOf } from '../../../src/language/vars/term-of.ts';
-import { optionsOf } from '../playbook/harness.ts';
+import { optionsOf } from '../project/playbook/harness.ts';
 
 /** The texts of a folder with playbooks and `roles/`, by relative path. */
 type Texts = Readonly<Record<string, string>>;
