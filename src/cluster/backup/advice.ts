@@ -1,8 +1,8 @@
 import { z } from 'zod';
+import { isComplete } from '../model/remedies.ts';
 import type { ClusterModel } from '../model/settings/model.ts';
 import type { NodeState, ProjectState } from '../model/snapshot.ts';
 import { authorityFiles, timeInName } from './contents.ts';
-import { isComplete } from '../model/remedies.ts';
 
 /**
  * Returns the backup that `hlb restore` takes without a name. A complete one comes first, because only its origin can be

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { filesOfOperator } from '../kubeadm-config/needed-files.ts';
-import { count, text } from '../model/snapshot.ts';
 import { ClusterModel } from '../model/settings/model.ts';
+import { count, text } from '../model/snapshot.ts';
 
 /** What a backup contains, and how long it is kept. */
 

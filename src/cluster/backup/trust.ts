@@ -2,13 +2,13 @@ import { createPrivateKey, createPublicKey, sign, verify, X509Certificate } from
 import { z } from 'zod';
 import { err, ok, type Result, tried } from '../../core/result.ts';
 import { someOf } from '../../core/some-of.ts';
-import { certificateFingerprints, clusterCa } from '../model/certificate.ts';
 import type { Content } from '../../host/change.ts';
 import { hashOf } from '../../host/content.ts';
 import { parseGoJson } from '../../host/go-json.ts';
-import { authorityFiles, backupFormat, BackupManifest, type OpenedBackup, timeInName } from './contents.ts';
 import type { Refusal } from '../membership/create-or-join.ts';
 import { trustedFile } from '../model/backup-places.ts';
+import { certificateFingerprints, clusterCa } from '../model/certificate.ts';
+import { authorityFiles, BackupManifest, backupFormat, type OpenedBackup, timeInName } from './contents.ts';
 
 /**
  * Whether a backup is whole and authentic. Anyone can encrypt a file to a public key, but age seals a file as a whole. So a

@@ -1,4 +1,5 @@
 const pki = '/etc/kubernetes/pki';
+
 /** The path of each certificate, and the static pod that must be restarted to use it. */
 export const places: Readonly<Record<string, { readonly path: string; readonly component: string }>> = {
   'admin.conf': { path: '/etc/kubernetes/admin.conf', component: '' },

@@ -1,12 +1,12 @@
-import { someOf } from '../../core/some-of.ts';
 import { z } from 'zod';
 import { addTo } from '../../core/lists-by-key.ts';
-import { advised } from '../model/advised.ts';
+import { someOf } from '../../core/some-of.ts';
 import { documentIn, flagsOfPod, podIn } from '../kubeadm-config/fields.ts';
-import type { ComponentState, Leaders } from '../model/snapshot.ts';
-import { replacingMember } from '../model/remedies.ts';
+import { advised } from '../model/advised.ts';
 import { type Finding, Repair, repairing } from '../model/finding.ts';
+import { replacingMember } from '../model/remedies.ts';
 import type { NodeView, Rule, RuleCluster } from '../model/rule.ts';
+import type { ComponentState, Leaders } from '../model/snapshot.ts';
 
 /** Returns why the components cannot be restarted; undefined if each has a manifest. */
 export function manifestObstacle(components: readonly ComponentState[]): string | undefined {

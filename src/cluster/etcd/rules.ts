@@ -1,12 +1,12 @@
-import { isMemberAt } from './etcd-status.ts';
-import { majorityOf } from './quorum.ts';
-import { replacingMember, restoring } from '../model/remedies.ts';
-import { trustedFile } from '../model/backup-places.ts';
 import { advised } from '../model/advised.ts';
+import { trustedFile } from '../model/backup-places.ts';
+import type { Finding, Work } from '../model/finding.ts';
+import { replacingMember, restoring } from '../model/remedies.ts';
+import type { NodeView, Rule, RuleCluster } from '../model/rule.ts';
 import type { ApiServer } from '../model/settings/model.ts';
 import type { Etcd, EtcdStorage, NodeState } from '../model/snapshot.ts';
-import type { Finding, Work } from '../model/finding.ts';
-import type { NodeView, Rule, RuleCluster } from '../model/rule.ts';
+import { isMemberAt } from './etcd-status.ts';
+import { majorityOf } from './quorum.ts';
 
 type Member = Etcd['members'][number];
 

@@ -1,9 +1,9 @@
 import { posix } from 'node:path';
+import { type Component, componentsIn } from '../model/components.ts';
 import type { ClusterModel, NodeModel } from '../model/settings/model.ts';
 import { minorOf } from '../model/versions.ts';
 import { flagOrderPatches } from './flag-order.ts';
 import { gracePeriodSeconds } from './graceful-shutdown.ts';
-import { type Component, componentsIn } from '../model/components.ts';
 
 /** Holds the patches of a node and the record of what hlb applied to it. Everything in it belongs to hlb. */
 export const hlbDirectory = '/etc/kubernetes/hlb';

@@ -2,8 +2,8 @@ import { posix } from 'node:path';
 import { z } from 'zod';
 import type { Json } from '../../core/value.ts';
 import type { Fields } from '../model/differences.ts';
-import { fieldsOf, pathOf, podEntries, podIn } from './fields.ts';
 import type { ClusterModel } from '../model/settings/model.ts';
+import { fieldsOf, pathOf, podEntries, podIn } from './fields.ts';
 
 // The encryption keys are state of the cluster. A project names their file, and never has its content.
 

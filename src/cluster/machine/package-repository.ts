@@ -1,5 +1,5 @@
-import { seriesOf, versionIn } from '../model/versions.ts';
 import { officialRepository } from '../model/settings/cluster.ts';
+import { seriesOf, versionIn } from '../model/versions.ts';
 
 /** The packages that have the version of the cluster. They are on hold. */
 export const heldPackages = ['kubelet', 'kubeadm', 'kubectl'] as const;

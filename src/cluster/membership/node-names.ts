@@ -1,6 +1,8 @@
+import type { RuleNode } from '../model/rule.ts';
 import type { NodeState } from '../model/snapshot.ts';
 import type { Refusal } from './create-or-join.ts';
-import type { RuleNode } from '../model/rule.ts';
+
+/** The checks of the name that the inventory gives to each Node. */
 
 export function nodeNamesRefusal(
   hosts: readonly { readonly node: RuleNode; readonly state: NodeState }[],

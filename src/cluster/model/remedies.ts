@@ -1,8 +1,11 @@
 import { advised } from './advised.ts';
 import type { Work } from './finding.ts';
-import type { ProjectState } from './snapshot.ts';
 import type { NodeView } from './rule.ts';
+import type { ProjectState } from './snapshot.ts';
 
+/** The remedies that the rules of several rooms advise. */
+
+/** Reports whether a file name is that of a complete backup, and not of a plain snapshot of etcd. */
 export const isComplete = (name: string): boolean => name.endsWith('.age');
 
 /** Advises the restore of etcd. It names a playbook only if the project has all that the playbook needs. */

@@ -1,8 +1,7 @@
 import type { z } from 'zod';
-import { ClusterModel, NodeModel } from './settings/model.ts';
-import type { ClusterState} from './snapshot.ts';
-import { type KubeNode, type NodeState, type ProjectState, type Unreachable } from './snapshot.ts';
 import type { Work } from './finding.ts';
+import { ClusterModel, NodeModel } from './settings/model.ts';
+import type { ClusterState, KubeNode, NodeState, ProjectState, Unreachable } from './snapshot.ts';
 
 /** The fields of `hlb_cluster` that rules read. Modules drop the others, so a case of a module need not list them. */
 export const RuleCluster = ClusterModel.pick({

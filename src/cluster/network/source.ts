@@ -4,8 +4,8 @@ import { endpointText, hostOfEndpoint } from '../../core/address.ts';
 import { isJsonObject, type JsonObject } from '../../core/value.ts';
 import { hasAddOn } from '../kubeadm-config/documents.ts';
 import { ClusterModel } from '../model/settings/model.ts';
-import { type ClusterNetwork, type Plugin, plugins } from './plugins.ts';
 import { numbersIn } from '../model/versions.ts';
+import { type ClusterNetwork, type Plugin, plugins } from './plugins.ts';
 
 /** What `network_plugin` and the settings beside it ask for. */
 

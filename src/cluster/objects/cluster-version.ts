@@ -1,8 +1,10 @@
 import { z } from 'zod';
+import type { CommandFact, CommandQuery } from '../../host/observation.ts';
 import { type Answer, answered, unanswered } from '../model/snapshot.ts';
 import { versionIn, versionText } from '../model/versions.ts';
-import type { CommandFact, CommandQuery } from '../../host/observation.ts';
 import { kubectlObject, kubectlQuery } from './kubectl.ts';
+
+/** The version of Kubernetes that kubeadm has stored in the cluster. */
 
 export const clusterVersionQuery = (kubeconfig: string): CommandQuery =>
   kubectlQuery(kubeconfig, ['--namespace=kube-system', 'get', 'configmap', 'kubeadm-config', '-o', 'json']);

@@ -1,9 +1,11 @@
 import { z } from 'zod';
-import { type Answer, answered, type KubeNode, unanswered } from '../model/snapshot.ts';
 import type { CommandFact, CommandQuery } from '../../host/observation.ts';
 import { adminKubeconfig } from '../../modules/contract/kubernetes.ts';
+import { type Answer, answered, type KubeNode, unanswered } from '../model/snapshot.ts';
 import { kubectlObject, kubectlQuery } from './kubectl.ts';
 import { cordonMark, internalAddresses, isReady, NodeObject } from './node-object.ts';
+
+/** The question for the Node objects, and the state of each in the snapshot. */
 
 /** Asks for the Node of this name, or for all. */
 export const kubeNodesQuery = (name: string | undefined): CommandQuery =>

@@ -1,8 +1,10 @@
+import type { CommandQuery } from '../../host/observation.ts';
 import { quote, quoteAll } from '../../host/quote.ts';
 import { adminKubeconfig } from '../../modules/contract/kubernetes.ts';
 import { reported } from '../model/rollback-message.ts';
 import { kubectlQuery, kubectlWords } from './kubectl.ts';
-import type { CommandQuery } from '../../host/observation.ts';
+
+/** The queries and the lines of shell that read objects in kube-system. */
 
 export const inSystem = ['--namespace=kube-system'];
 export const kubectl = quoteAll(kubectlWords(adminKubeconfig, [...inSystem, '--request-timeout=30s']));

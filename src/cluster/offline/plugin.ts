@@ -1,6 +1,6 @@
 import { hashOf } from '../../host/content.ts';
-import { type Chart, chartArchive, helmDownload, isUrl, type NetworkCluster, pluginSource } from '../network/source.ts';
 import type { ClusterModel } from '../model/settings/model.ts';
+import { type Chart, chartArchive, helmDownload, isUrl, type NetworkCluster, pluginSource } from '../network/source.ts';
 import type { ImageList, NeededFile } from './contents.ts';
 
 export type PluginCluster = NetworkCluster & Pick<ClusterModel, 'network_plugin_images'>;

@@ -1,6 +1,6 @@
 import { advised } from '../model/advised.ts';
-import { allows } from '../model/finding-codes.ts';
 import type { Finding, Work } from '../model/finding.ts';
+import { allows } from '../model/finding-codes.ts';
 import type { NodeView } from '../model/rule.ts';
 import type { OpenOperation } from '../model/snapshot.ts';
 

@@ -1,10 +1,9 @@
 import type { z } from 'zod';
-import type { SurveyedHost } from '../model/snapshot.ts';
-import { type ClusterState, type KubeNode } from '../model/snapshot.ts';
-import { pendingTaint } from '../workloads/state.ts';
 import { endpointMoves } from '../balancer/rules.ts';
-import type { AskedHost, Rule, RuleCluster } from '../model/rule.ts';
 import { completingPlaybook } from '../membership/unfinished-kubeadm.ts';
+import type { AskedHost, Rule, RuleCluster } from '../model/rule.ts';
+import type { ClusterState, KubeNode, SurveyedHost } from '../model/snapshot.ts';
+import { pendingTaint } from '../workloads/state.ts';
 
 const isTainted = (node: KubeNode | undefined) => node?.taints.some(({ key }) => key === pendingTaint) === true;
 

@@ -1,11 +1,11 @@
-import { findApiBackend } from '../haproxy/api-backend.ts';
-import { supportFilesIn } from '../haproxy/config.ts';
-import { configName, layoutOf, type Placement } from '../../model/balancer-layout.ts';
 import { attempt, file } from '../../../host/ask.ts';
 import type { Observation } from '../../../host/observation.ts';
 import type { Seen } from '../../../modules/contract/define.ts';
-import { textOf, textQuery } from '../../../modules/lib/probe.ts';
 import { manifestsDirectory } from '../../../modules/contract/kubernetes.ts';
+import { textOf, textQuery } from '../../../modules/lib/probe.ts';
+import { configName, layoutOf, type Placement } from '../../model/balancer-layout.ts';
+import { findApiBackend } from '../haproxy/api-backend.ts';
+import { supportFilesIn } from '../haproxy/config.ts';
 
 // The files that haproxy reads only when it starts, so that a running balancer hides their loss.
 

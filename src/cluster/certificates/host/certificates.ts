@@ -1,8 +1,8 @@
 import { z } from 'zod';
-import { type Answer, answered, unanswered } from '../../model/snapshot.ts';
 import { command } from '../../../host/ask.ts';
 import { parseGoJson } from '../../../host/go-json.ts';
 import type { CommandFact } from '../../../host/observation.ts';
+import { type Answer, answered, unanswered } from '../../model/snapshot.ts';
 import { complaintOf } from '../../objects/kubectl.ts';
 
 const Certificate = z.looseObject({

@@ -1,10 +1,5 @@
 import { posix } from 'node:path';
 import { z } from 'zod';
-import { allows } from '../../model/finding-codes.ts';
-import { type Patch, patchesOf, type ShippedFile } from '../files.ts';
-import { ClusterModel, NodeModel } from '../../model/settings/model.ts';
-import { Finding, findingsOf } from '../../model/finding.ts';
-import { type Compared, settingsObstacles, settingsWork } from '../rules.ts';
 import { command } from '../../../host/ask.ts';
 import type { Content } from '../../../host/change.ts';
 import { hashOf } from '../../../host/content.ts';
@@ -14,7 +9,12 @@ import type { Plan } from '../../../modules/contract/define.ts';
 import type { Inputs, Need } from '../../../modules/contract/need.ts';
 import { choice, optional } from '../../../modules/contract/params.ts';
 import { plan, refuse } from '../../../modules/contract/plan.ts';
+import { Finding, findingsOf } from '../../model/finding.ts';
+import { allows } from '../../model/finding-codes.ts';
 import { clusterParam, nodeParam } from '../../model/params.ts';
+import { ClusterModel, NodeModel } from '../../model/settings/model.ts';
+import { type Patch, patchesOf, type ShippedFile } from '../files.ts';
+import { type Compared, settingsObstacles, settingsWork } from '../rules.ts';
 
 // What the modules kubeadm_config and cluster_config share. Both let the host's own kubeadm render the inventory, so that hlb
 // needs no copy of kubeadm's defaults.

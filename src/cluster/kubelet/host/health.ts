@@ -1,11 +1,13 @@
 import { z } from 'zod';
-import { kubeletConfigIn } from '../../kubeadm-config/fields.ts';
 import { endpointText } from '../../../core/address.ts';
 import { http } from '../../../host/ask.ts';
 import type { Observation } from '../../../host/observation.ts';
 import type { Seen } from '../../../modules/contract/define.ts';
 import { kubeletConfig } from '../../../modules/contract/kubernetes.ts';
 import { textOf, textQuery } from '../../../modules/lib/probe.ts';
+import { kubeletConfigIn } from '../../kubeadm-config/fields.ts';
+
+/** The questions to kubelet's health endpoint, whose address and port are in its configuration. */
 
 const Health = z.object({ healthzBindAddress: z.string().default('127.0.0.1'), healthzPort: z.int().default(10248) });
 

@@ -2,8 +2,8 @@ import { attempt, command } from '../../../host/ask.ts';
 import { nodeNameWord } from '../../../host/crictl.ts';
 import type { Seen } from '../../../modules/contract/define.ts';
 import { kubeletFlagsFile } from '../../../modules/contract/kubernetes.ts';
-import { complaintOf } from '../../objects/kubectl.ts';
 import { type Answer, answered, type KubeletProcess, unanswered } from '../../model/snapshot.ts';
+import { complaintOf } from '../../objects/kubectl.ts';
 
 /**
  * Compares the kubelet that runs with the one that its unit would start. The unit and its environment may hold secrets, so

@@ -1,13 +1,13 @@
 import { z } from 'zod';
-import { advised } from '../../model/advised.ts';
-import { hasAddress } from '../rules.ts';
 import type { JsonObject } from '../../../core/value.ts';
 import type { Change, ChangeOutcome } from '../../../host/change.ts';
 import { defineModule, type Plan } from '../../../modules/contract/define.ts';
 import { bool, choice, dict, filledText, list, required, text, withDefault } from '../../../modules/contract/params.ts';
 import { plan, planOr, refuse, staged } from '../../../modules/contract/plan.ts';
-import { cordonMark as mark, internalAddresses, isReady, NodeObject as Node } from '../../objects/node-object.ts';
+import { advised } from '../../model/advised.ts';
 import { kubeconfigParam, kubectlObject, kubectlQuery, kubectlRun } from '../../objects/kubectl.ts';
+import { internalAddresses, isReady, cordonMark as mark, NodeObject as Node } from '../../objects/node-object.ts';
+import { hasAddress } from '../rules.ts';
 
 const taintPattern = /^([^=:]+?)(?:=([^:]*))?:(NoSchedule|PreferNoSchedule|NoExecute)(-?)$/;
 

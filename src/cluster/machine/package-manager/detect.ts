@@ -3,10 +3,10 @@ import type { ChangeOutcome } from '../../../host/change.ts';
 import type { Observation } from '../../../host/observation.ts';
 import type { Plan, Seen } from '../../../modules/contract/define.ts';
 import { refuse } from '../../../modules/contract/plan.ts';
+import { managerNameOf, managerQueries } from '../../../modules/lib/manager-name.ts';
 import { aptManager } from './apt.ts';
 import { dnfManager } from './dnf.ts';
 import type { PackageManager } from './manager.ts';
-import { managerNameOf, managerQueries } from '../../../modules/lib/manager-name.ts';
 
 /** The fields of `hlb_cluster` that say how hosts reach their repositories. */
 export const PackageAccess = z.object({

@@ -1,10 +1,10 @@
 import { addTo } from '../../../core/lists-by-key.ts';
-import type { MachineCluster, Occasion } from '../../model/machine/inputs.ts';
 import type { Finding } from '../../model/finding.ts';
 import { allows } from '../../model/finding-codes.ts';
+import type { MachineCluster, Occasion } from '../../model/machine/inputs.ts';
+import type { MachineFinding } from '../../model/machine/work.ts';
 import type { Machine, MachineView } from './rule.ts';
 import { machineRules } from './rules.ts';
-import type { MachineFinding } from '../../model/machine/work.ts';
 
 /** Applies all rules to all machines. For `hlb plan`, returns only what concerns a running cluster. */
 export function judgeMachines(

@@ -1,8 +1,8 @@
+import { allows, type Code } from '../../model/finding-codes.ts';
 import type { MachineCluster, MachineNode, Occasion } from '../../model/machine/inputs.ts';
 import type { Intrusion } from '../../model/machine/intrusion.ts';
-import type { MachineWork } from '../../model/machine/work.ts';
 import type { MachineState } from '../../model/machine/state.ts';
-import { allows, type Code } from '../../model/finding-codes.ts';
+import type { MachineWork } from '../../model/machine/work.ts';
 
 export interface Machine {
   readonly node: MachineNode;

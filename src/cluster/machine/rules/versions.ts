@@ -1,6 +1,6 @@
 import { ignoresCheck } from '../../model/machine/inputs.ts';
-import { rejectedNames, removedApis } from '../../releases/removed-names.ts';
 import { isOlder, minorOf, oldestContainerd, releaseOf, seriesOf, versionOfNewClusters } from '../../model/versions.ts';
+import { rejectedNames, removedApis } from '../../releases/removed-names.ts';
 import { isAllowed, type MachineRule, unsupported, warning } from './rule.ts';
 
 /** Compares the wanted version of Kubernetes and the machines with the table in src/cluster/model/versions.ts. */

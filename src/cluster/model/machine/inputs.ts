@@ -2,6 +2,8 @@ import type { z } from 'zod';
 import { ClusterModel, NodeModel } from '../settings/model.ts';
 import { commaSeparated } from '../settings/types.ts';
 
+/** What the questions and the rules of machines know besides the answers of the hosts. */
+
 export const MachineCluster = ClusterModel.omit({
   balancer_hosts: true,
   cluster_name: true,

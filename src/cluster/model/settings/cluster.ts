@@ -1,9 +1,9 @@
 import { z } from 'zod';
 import { unixScript } from '../../../core/text-file.ts';
-import { bool, filledText, integer, kubernetesVersion, text, textLike, texts } from './types.ts';
-import { defaultVersion } from '../versions.ts';
 import { defaultKeyFile } from '../backup-places.ts';
+import { defaultVersion } from '../versions.ts';
 import { nextRun, setting } from './setting.ts';
+import { bool, filledText, integer, kubernetesVersion, text, textLike, texts } from './types.ts';
 
 /** https://kubernetes.io/blog/2023/08/15/pkgs-k8s-io-introduction/ */
 export const officialRepository = 'https://pkgs.k8s.io/core:/stable:/{minor}/{format}/';

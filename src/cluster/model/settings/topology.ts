@@ -1,14 +1,14 @@
 import { basename, dirname, extname, resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { endpointText } from '../../../core/address.ts';
+import { backupFolders, defaultKeyFile, fromInventory } from '../backup-places.ts';
 import type { Placement } from '../balancer-layout.ts';
 import { fullImageName } from '../image-name.ts';
-import { backupFolders, defaultKeyFile, fromInventory } from '../backup-places.ts';
-import { type ClusterModel, type NodeModel, settingsOfNewClusters } from './model.ts';
-import { proxyOf } from './proxy.ts';
-import { allowanceOf } from './checks.ts';
 import type { ClusterSettings, HostSettings } from './all.ts';
+import { allowanceOf } from './checks.ts';
+import { type ClusterModel, type NodeModel, settingsOfNewClusters } from './model.ts';
 import type { SettingProblem } from './problem.ts';
+import { proxyOf } from './proxy.ts';
 
 /** The groups that describe a cluster. */
 export const clusterGroups = {

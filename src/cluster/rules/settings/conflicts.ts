@@ -2,9 +2,9 @@ import { isIP } from 'node:net';
 import { hostOfEndpoint, isLoopback } from '../../../core/address.ts';
 import { oldestVersion, outdatedTag, versionText } from '../../balancer/haproxy/config.ts';
 import type { ClusterModel } from '../../model/settings/model.ts';
-import { networkConflicts } from '../../network/conflicts.ts';
 import type { SettingPath, SettingProblem } from '../../model/settings/problem.ts';
 import { configuredEndpoint } from '../../model/settings/topology.ts';
+import { networkConflicts } from '../../network/conflicts.ts';
 
 export const apiServerFlagPath = (name: string): SettingPath => ['kubeadm_config', 'apiServer', 'extraArgs', name];
 

@@ -1,8 +1,8 @@
 import { z } from 'zod';
-import { type Answer, answered, type Etcd, type Leaders, unanswered } from '../../model/snapshot.ts';
-import { etcdLookOf } from '../../etcd/etcd-status.ts';
 import type { CommandFact } from '../../../host/observation.ts';
 import { adminKubeconfig } from '../../../modules/contract/kubernetes.ts';
+import { etcdLookOf } from '../../etcd/etcd-status.ts';
+import { type Answer, answered, type Etcd, type Leaders, unanswered } from '../../model/snapshot.ts';
 import { kubectlList, kubectlQuery } from '../../objects/kubectl.ts';
 
 /** The questions to the API and to etcd, and what their answers mean. */

@@ -1,9 +1,6 @@
-import { answersAt } from '../../../host/condition.ts';
-import { type Component, components } from '../../model/components.ts';
-import { type Answer, answered, type Certificates, type ComponentState, unanswered } from '../../model/snapshot.ts';
 import { endpointText } from '../../../core/address.ts';
-import { ofThisCluster } from '../../model/certificate.ts';
 import { attempt, containers, file, wait } from '../../../host/ask.ts';
+import { answersAt } from '../../../host/condition.ts';
 import type { Observation } from '../../../host/observation.ts';
 import type { Seen } from '../../../modules/contract/define.ts';
 import {
@@ -14,6 +11,9 @@ import {
 } from '../../certificates/host/certificates.ts';
 import { places } from '../../control-plane/certificate-places.ts';
 import { manifestQueryOf, stoppedQueryOf } from '../../control-plane/host/control-plane.ts';
+import { ofThisCluster } from '../../model/certificate.ts';
+import { type Component, components } from '../../model/components.ts';
+import { type Answer, answered, type Certificates, type ComponentState, unanswered } from '../../model/snapshot.ts';
 
 /** The parts of a node's state, each with its questions, so that a module asks only for those that its rules read. */
 

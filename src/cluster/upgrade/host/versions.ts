@@ -1,8 +1,4 @@
 import { posix } from 'node:path';
-import { components } from '../../model/components.ts';
-import { type Answer, answered, unanswered, type Versions } from '../../model/snapshot.ts';
-import { emulationFlag } from '../../releases/emulation.ts';
-import { numbersIn, versionIn, versionText } from '../../model/versions.ts';
 import { command } from '../../../host/ask.ts';
 import type { CommandFact } from '../../../host/observation.ts';
 import type { Seen } from '../../../modules/contract/define.ts';
@@ -13,7 +9,13 @@ import {
   manifestText,
   stoppedQueryOf,
 } from '../../control-plane/host/control-plane.ts';
+import { components } from '../../model/components.ts';
+import { type Answer, answered, unanswered, type Versions } from '../../model/snapshot.ts';
+import { numbersIn, versionIn, versionText } from '../../model/versions.ts';
 import { complaintOf } from '../../objects/kubectl.ts';
+import { emulationFlag } from '../../releases/emulation.ts';
+
+/** The versions of kubeadm, kubelet and the static pods on a host. */
 
 export const programVersions = {
   kubeadm: command(['kubeadm', 'version', '-o', 'short'], { answers: 'any' }),

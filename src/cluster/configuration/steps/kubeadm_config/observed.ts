@@ -1,7 +1,13 @@
-import { keysFileOf, keysPathOfManifest } from '../../../kubeadm-config/keys-path.ts';
+import { err, ok, type Result } from '../../../../core/result.ts';
+import type { JsonObject } from '../../../../core/value.ts';
+import { command, directory, file } from '../../../../host/ask.ts';
+import { contentOf, fileText } from '../../../../host/content.ts';
+import type { CommandQuery, FileQuery, Observation } from '../../../../host/observation.ts';
+import type { Seen } from '../../../../modules/contract/define.ts';
+import { kubeletConfig, kubeletFlagsFile, kubeletKubeconfig } from '../../../../modules/contract/kubernetes.ts';
+import { imageIn, manifestQueryOf, manifestText, stoppedQueryOf } from '../../../control-plane/host/control-plane.ts';
 import { withAdopted } from '../../../kubeadm-config/adopted.ts';
 import type { Comparison, NodeTarget } from '../../../kubeadm-config/comparison.ts';
-import { formerNamesQuery, withFormerNames } from '../../../kubeadm-config/host/former-names.ts';
 import { kubeadmInput, rejection, type Situation } from '../../../kubeadm-config/documents.ts';
 import { dropsDefaultThresholds, evictionPatch, wantsDefaultThresholds } from '../../../kubeadm-config/eviction.ts';
 import {
@@ -14,10 +20,19 @@ import {
   podIn,
   recordIn,
 } from '../../../kubeadm-config/fields.ts';
-import { type Component, componentsIn } from '../../../model/components.ts';
 import { hlbDirectory, type Patch, patchesDirectory } from '../../../kubeadm-config/files.ts';
 import { kubeletOrderProblem } from '../../../kubeadm-config/flag-order.ts';
 import { filesOfRoot, isProfiling, staysUnrestricted } from '../../../kubeadm-config/hardening.ts';
+import { formerNamesQuery, withFormerNames } from '../../../kubeadm-config/host/former-names.ts';
+import {
+  kubeadmVersion,
+  onlyReports,
+  rejected,
+  renderQuery,
+  type SettingsParams,
+  type Sources,
+} from '../../../kubeadm-config/host/kubeadm-render.ts';
+import { keysFileOf, keysPathOfManifest } from '../../../kubeadm-config/keys-path.ts';
 import {
   compareNode,
   type Documents,
@@ -33,27 +48,12 @@ import {
 import { hasOwnReserve, reservePatch } from '../../../kubeadm-config/reserve.ts';
 import type { Compared } from '../../../kubeadm-config/rules.ts';
 import { unsupportedChanges } from '../../../kubeadm-config/unsupported.ts';
-import { configuredEndpoint } from '../../../model/settings/topology.ts';
-import { emulationFlag } from '../../../releases/emulation.ts';
-import { versionIn, versionText } from '../../../model/versions.ts';
-import { err, ok, type Result } from '../../../../core/result.ts';
-import type { JsonObject } from '../../../../core/value.ts';
-import { certificateNames } from '../../../model/certificate.ts';
-import { command, directory, file } from '../../../../host/ask.ts';
-import { contentOf, fileText } from '../../../../host/content.ts';
-import type { CommandQuery, FileQuery, Observation } from '../../../../host/observation.ts';
-import type { Seen } from '../../../../modules/contract/define.ts';
-import { kubeletConfig, kubeletFlagsFile, kubeletKubeconfig } from '../../../../modules/contract/kubernetes.ts';
-import { imageIn, manifestQueryOf, manifestText, stoppedQueryOf } from '../../../control-plane/host/control-plane.ts';
-import {
-  kubeadmVersion,
-  onlyReports,
-  rejected,
-  renderQuery,
-  type SettingsParams,
-  type Sources,
-} from '../../../kubeadm-config/host/kubeadm-render.ts';
 import { kubeletCommandLine } from '../../../kubelet/host/kubelet-process.ts';
+import { certificateNames } from '../../../model/certificate.ts';
+import { type Component, componentsIn } from '../../../model/components.ts';
+import { configuredEndpoint } from '../../../model/settings/topology.ts';
+import { versionIn, versionText } from '../../../model/versions.ts';
+import { emulationFlag } from '../../../releases/emulation.ts';
 
 const withText = (path: string): FileQuery => file(path, { follow: true, contentLimit: 256 * 1024 });
 const withHash = (path: string): FileQuery => file(path, { follow: true, hashes: ['sha256'] });
