@@ -62,6 +62,15 @@ const clients = {
 };
 await build({ ...common, entryPoints: clients, outdir: 'dist/clients', format: 'esm' });
 
+// The program of `npm run demo`. The package does not contain it.
+await build({
+  ...common,
+  entryPoints: { demo: 'tools/demo/main.ts' },
+  outdir: 'dist/tools',
+  format: 'esm',
+  packages: 'external',
+});
+
 // Test doubles, which the lab of a checkout runs instead of Kubernetes. The package does not contain them.
 const doubles = ['kubelet', 'kubeadm', 'kubectl', 'crictl'];
 const components = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'kube-vip'];
