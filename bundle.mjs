@@ -46,7 +46,7 @@ const programs = {
 await build({ ...common, entryPoints: programs, outdir: 'dist/bundle', format: 'esm' });
 
 /** The package contains only the type declarations that `hlb`, `hlb/module` and `hlb/testing` need, directly or indirectly. */
-const declared = new Set(['cli/library/api.d.ts', 'module/api.d.ts', 'testing/api.d.ts']);
+const declared = new Set(['cli/library/api.d.ts', 'modules/contract/api.d.ts', 'modules/testing/api.d.ts']);
 for (const file of declared) {
   const text = await readFile(`dist/${file}`, 'utf8');
   for (const [, path] of text.matchAll(/(?:from|import\()\s*['"](\.[^'"]+)\.[jt]s['"]/g))
@@ -55,8 +55,21 @@ for (const file of declared) {
   await writeFile(`dist/types/${file}`, text);
 }
 
-// The steady client of the tests, where the lab looks for its client programs.
-await build({ ...common, entryPoints: ['test/rig/steady-program.ts'], outdir: 'dist/lab/clients', format: 'esm' });
+// The client programs of the tests and the demo, which test/clients/child.ts starts. The package does not contain them.
+const clients = {
+  'cluster-program': 'test/clients/cluster-program.ts',
+  'steady-program': 'test/rig/steady-program.ts',
+};
+await build({ ...common, entryPoints: clients, outdir: 'dist/clients', format: 'esm' });
+
+// The program of `npm run demo`. The package does not contain it.
+await build({
+  ...common,
+  entryPoints: { demo: 'tools/demo/main.ts' },
+  outdir: 'dist/tools',
+  format: 'esm',
+  packages: 'external',
+});
 
 // Test doubles, which the lab of a checkout runs instead of Kubernetes. The package does not contain them.
 const doubles = ['kubelet', 'kubeadm', 'kubectl', 'crictl'];

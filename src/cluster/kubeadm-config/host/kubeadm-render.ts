@@ -1,11 +1,5 @@
 import { posix } from 'node:path';
 import { z } from 'zod';
-import { allows } from '../../model/finding-codes.ts';
-import { type Patch, patchesOf, type ShippedFile } from '../files.ts';
-import { ClusterModel, NodeModel } from '../../model/settings/model.ts';
-import { Finding, findingsOf, onHost, type Work } from '../../model/finding.ts';
-import { withRemedy } from '../../model/finding-text.ts';
-import { type Compared, refusedSetting, settingsObstacles, settingsWork } from '../rules.ts';
 import { command } from '../../../host/ask.ts';
 import type { Content } from '../../../host/change.ts';
 import { hashOf } from '../../../host/content.ts';
@@ -15,7 +9,13 @@ import type { Plan } from '../../../modules/contract/define.ts';
 import type { Inputs, Need } from '../../../modules/contract/need.ts';
 import { choice, optional } from '../../../modules/contract/params.ts';
 import { plan, refuse } from '../../../modules/contract/plan.ts';
+import { Finding, findingsOf, onHost, type Work } from '../../model/finding.ts';
+import { withRemedy } from '../../model/finding-text.ts';
+import { allows } from '../../model/finding-codes.ts';
 import { clusterParam, nodeParam } from '../../model/params.ts';
+import { ClusterModel, NodeModel } from '../../model/settings/model.ts';
+import { type Patch, patchesOf, type ShippedFile } from '../files.ts';
+import { type Compared, refusedSetting, settingsObstacles, settingsWork } from '../rules.ts';
 
 // What the modules kubeadm_config and cluster_config share. Both let the host's own kubeadm render the inventory, so that hlb
 // needs no copy of kubeadm's defaults.
