@@ -5,7 +5,7 @@ import { parse } from 'yaml';
 import { z } from 'zod';
 import { shippedFolder, shippedPlaybooks } from '../../src/cli/shipped-playbooks.ts';
 import { offerEdit, withoutHosts, withVersion } from '../../src/cli/verbs/inventory-edits.ts';
-import { workOf } from '../../src/cli/due/collect.ts';
+import { workOf } from '../../src/cluster/rules/work.ts';
 import { restorationOf } from '../../src/cli/verbs/run.ts';
 import { verbs } from '../../src/cli/verbs/table.ts';
 import { loadInventory } from '../../src/project/inventory/load.ts';

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { changesWhatGuardsCount } from '../../cluster/rules/order.ts';
 import type { Judged } from '../../cluster/rules/judge.ts';
+import { blockingIn, type DueWork } from '../../cluster/rules/work.ts';
 import { hasErrors } from '../../core/diagnostic.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
 import type { Failure } from '../../core/failure.ts';
@@ -22,7 +23,7 @@ import { withOwnPlay } from '../read-only/own-play.ts';
 import { type ReadOnlyRun, readOnlyRun } from '../read-only/run.ts';
 import { localOrShipped } from '../shipped-playbooks.ts';
 import type { System } from '../../system/system.ts';
-import { blockingIn, createDueCollector, duePath, duePlayText, type DueWork } from './collect.ts';
+import { createDueCollector, duePath, duePlayText } from './collect.ts';
 import { type Margin, marginIn } from './margins.ts';
 import { collectPlanInputs } from './plan-inputs.ts';
 import { type BoundInputs, bindInputs } from './saved-plan.ts';

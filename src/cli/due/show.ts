@@ -1,4 +1,5 @@
 import { documentIn } from '../../cluster/kubeadm-config/fields.ts';
+import { blockingIn } from '../../cluster/rules/work.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
 import { localFiles } from '../../system/files.ts';
 import { printProblems, refuse, writerOf } from '../diagnostics.ts';
@@ -10,7 +11,7 @@ import { localOrShipped } from '../shipped-playbooks.ts';
 import type { System } from '../../system/system.ts';
 import { offerSettings } from '../verbs/setting-edits.ts';
 import { writeNewFiles } from '../write-files.ts';
-import { blockingIn, duePath, duePlayText } from './collect.ts';
+import { duePath, duePlayText } from './collect.ts';
 import { type DueOptions, type FoundDue, findDue } from './find.ts';
 import { changesSince, SavedPlan, savedText } from './saved-plan.ts';
 import { doctorText, dueJson, dueText, type PreviewedWork, warningText } from './text.ts';

@@ -6,7 +6,7 @@ import { shellQuote } from '../../language/python/shell-quote.ts';
 import { counted, inOrder, someNames } from '../../report/counted.ts';
 import { variableText } from '../input/extra-vars.ts';
 import { nextCommand, optionsForOperation } from '../play/next-command.ts';
-import { blockingIn, type DueWork } from './collect.ts';
+import { blockingIn, type DueWork } from '../../cluster/rules/work.ts';
 import type { Margin } from './margins.ts';
 
 export interface PreviewedWork extends DueWork {

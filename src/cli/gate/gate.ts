@@ -25,7 +25,7 @@ import type { Play } from '../../project/playbook/tree.ts';
 import { counted } from '../../report/counted.ts';
 import type { Ask } from '../../system/prompt.ts';
 import { constantOf } from '../../language/vars/constant.ts';
-import { workOf } from '../due/collect.ts';
+import { workOf } from '../../cluster/rules/work.ts';
 import { itemLines } from '../due/text.ts';
 import type { DescribedHost } from '../read-only/described-hosts.ts';
 import type { FailedRepairs } from './failed-repairs.ts';

@@ -1,10 +1,10 @@
+import type { DiagnosedStatus } from '../../cluster/guards/availability/diagnosed-status.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
 import { painter } from '../../core/paint.ts';
 import { forTerminal } from '../../core/printable.ts';
 import type { Redactor } from '../../core/redact.ts';
 import type { Output, System } from '../../system/system.ts';
 import { dueJson, dueText, warningText } from '../due/text.ts';
-import type { DiagnosedStatus } from './diagnosis.ts';
 import { statusJson } from './json.ts';
 import type { StatusOptions } from './options.ts';
 import { backupLine, keptLine, statusText, upkeepLines } from './text.ts';

@@ -2,13 +2,14 @@ import { clusterOf } from '../../cluster/balancer/api-cluster.ts';
 import { type ObservedCluster, observeCluster } from '../../engine/rollout/observe-cluster.ts';
 import { observedCluster } from '../../cluster/guards/cluster/observed.ts';
 import { type ClusterStatus, clusterStatus } from '../../cluster/guards/availability/cluster-status.ts';
+import { withDiagnosis } from '../../cluster/guards/availability/diagnosed-status.ts';
 import type { System } from '../../system/system.ts';
 import { createFailedRepairs } from '../gate/failed-repairs.ts';
 import { loadInput } from '../input/load.ts';
 import { problem } from '../problem.ts';
 import { withOwnPlay } from '../read-only/own-play.ts';
 import { readOnlyRun } from '../read-only/run.ts';
-import { backupsPlay, createDiagnosing, withDiagnosis } from './diagnosis.ts';
+import { backupsPlay, createDiagnosing } from './diagnosis.ts';
 import type { StatusOptions } from './options.ts';
 import { show } from './show.ts';
 

@@ -15,7 +15,7 @@ import type {
 } from '../../cluster/guards/availability/cluster-status.ts';
 import { marginText } from '../../cluster/guards/availability/margin.ts';
 import { counted } from '../../report/counted.ts';
-import type { Overview } from './diagnosis.ts';
+import type { Overview } from '../../cluster/rules/overview.ts';
 
 const header = ['node', 'backend', 'state', 'weight', 'sessions', 'check', 'config', 'haproxy', 'container'] as const;
 

@@ -11,7 +11,7 @@ import { didYouMean } from '../../core/suggest.ts';
 import { hostsOf } from '../../project/inventory/relations.ts';
 import type { System } from '../../system/system.ts';
 import { refuse } from '../diagnostics.ts';
-import type { DueWork } from '../due/collect.ts';
+import type { DueWork } from '../../cluster/rules/work.ts';
 import { findDue } from '../due/find.ts';
 import { type Input, loadInput } from '../input/load.ts';
 import { commandTextOf, sharedOptions } from '../play/command-text.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { DueWork } from '../../../src/cli/due/collect.ts';
+import type { DueWork } from '../../../src/cluster/rules/work.ts';
 import { dueText } from '../../../src/cli/due/text.ts';
 import { painter } from '../../../src/core/paint.ts';
 

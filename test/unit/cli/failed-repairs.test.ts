@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { workOf } from '../../../src/cli/due/collect.ts';
+import { workOf } from '../../../src/cluster/rules/work.ts';
 import { commandOf } from '../../../src/cli/due/text.ts';
 import { createFailedRepairs } from '../../../src/cli/gate/failed-repairs.ts';
 
