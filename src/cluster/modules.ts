@@ -18,6 +18,7 @@ export { default as containerd } from './containerd/steps/containerd.ts';
 export { default as control_plane_upgrade } from './configuration/steps/kubeadm_config/upgrade.ts';
 export { default as crictl_wait } from './containerd/modules/crictl_wait.ts';
 export { default as due } from './rules/modules/due.ts';
+export { default as due_rule } from './rules/steps/due_rule.ts';
 export { default as encrypted_secrets } from './encryption/steps/encrypted_secrets.ts';
 export { default as encryption_config } from './encryption/steps/encryption_config.ts';
 export { default as encryption_info } from './encryption/steps/encryption_info.ts';

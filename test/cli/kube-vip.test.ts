@@ -80,7 +80,7 @@ describe('hlb plan', () => {
       '- hosts: control_plane\n  gather_facts: false\n  tasks: [import_role: {name: due, tasks_from: kube-vip}]\n',
     );
     const hlb = `${process.execPath} ${bin} play -i hosts`;
-    const due = `${hlb} compare.yml --check`;
+    const due = `${hlb} compare.yml --check --json`;
     const script = `cp -a /etc etc; mount --bind etc /etc; mkdir -p /etc/kubernetes/manifests
 ${hlb} make.yml >&2; cat /etc/kubernetes/manifests/kube-vip.yaml; ${due}; echo =====; ${due} -e vip_interface=eth7`;
     const { stdout } = await promisify(execFile)('unshare', ['--mount', 'sh', '-ec', script], {
@@ -94,7 +94,7 @@ ${hlb} make.yml >&2; cat /etc/kubernetes/manifests/kube-vip.yaml; ${due}; echo =
     const [same = '', other = ''] = stdout.split('=====');
     expect(same).toContain('{name: vip_interface, value: "eth1"}');
     expect(same).toContain('{name: svc_enable, value: "false"}');
-    expect(same).toContain('Report a kube-vip that differs from the inventory  cp1 skipped');
-    expect(other).toContain('Report a kube-vip that differs from the inventory  cp1\n');
+    const reason = 'its kube-vip has other settings than the inventory';
+    expect([same.includes(reason), other.includes(reason)]).toEqual([false, true]);
   });
 });

@@ -18,7 +18,7 @@ export function createDueCollector(only?: ReadonlySet<string>): {
   const findings: Finding[] = [];
   return {
     emit: (event) => {
-      if (event.type === 'task-start' && event.module === 'due') tasks.add(event.taskId);
+      if (event.type === 'task-start' && ['due', 'due_rule'].includes(event.module)) tasks.add(event.taskId);
       if ((event.type !== 'host-result' && event.type !== 'item-result') || !tasks.has(event.taskId)) return;
       // The result of a loop repeats those of its items.
       const { data } = Reported.safeParse(event.result);

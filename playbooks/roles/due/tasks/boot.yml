@@ -14,13 +14,12 @@
     tasks_from: socket_directory
 
 - name: Report a pod network that would not return from a reboot
-  due:
-    playbook: bootstrap.yml
-    reason: the service hlb-pod-network is stopped or disabled, or its files are missing or differ
-  when: "[network_bridge_script, network_bridge_unit, network_bridge_service] | select('changed') | list | length > 0"
+  due_rule:
+    bridge_service:
+      script: { differs: "{{ network_bridge_script is changed }}" }
+      unit: { differs: "{{ network_bridge_unit is changed }}" }
+      service: { differs: "{{ network_bridge_service is changed }}" }
 
 - name: Report a balancer that would not return from a reboot
-  due:
-    playbook: bootstrap.yml
-    reason: its balancer would not start after a reboot, because /etc/tmpfiles.d/haproxy-apiserver-lb.conf is missing or differs
-  when: balancer_socket_directory is changed
+  due_rule:
+    socket_directory: { differs: "{{ balancer_socket_directory is changed }}" }

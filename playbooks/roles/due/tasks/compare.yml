@@ -54,27 +54,24 @@
     findings: "{{ [due_encryption, due_backups, due_containerd, due_settings] | reject('skipped') | map(attribute='findings') | flatten }}"
 
 - name: Report join tokens that an interrupted run has left
-  due:
-    playbook: add-worker.yml
-    reason: an interrupted run has left a join token or uploaded certificates, which this playbook deletes
-  when: due_tokens.left | default([]) | length > 0
+  due_rule:
+    join_tokens: { left: "{{ due_tokens.left }}" }
+  when: due_tokens is not skipped
 
 - name: Report a balancer that must be replaced
-  due:
-    playbook: migrate-balancers.yml
-    reason: its balancer runs with more privileges than it needs, or with a different image or manifest
-  when: due_migration.replaces | default(false)
+  due_rule:
+    balancer_process: { differs: "{{ due_migration.replaces }}" }
+  when: due_migration is not skipped
 
 - name: Report a balancer that differs from the inventory
-  due:
-    playbook: update-backends.yml
-    reason: its balancer has other API servers than the inventory, or other settings
-  when: balancer_config is not skipped and balancer_config.due
+  due_rule:
+    balancer_config: { differs: "{{ balancer_config.due }}" }
+  when: balancer_config is not skipped
 
 - name: Report API servers that an interrupted run left drained
-  due:
-    playbook: return-to-service.yml
-    reason: its balancer sends nothing to an API server that is ready, see "hlb status"
-  when:
-    - balancer_config is not skipped and not balancer_config.due
-    - hlb_survey.hosts[inventory_hostname].drained | default([], true) | intersect(hlb_survey.ready) | length > 0
+  due_rule:
+    balancer_servers:
+      differs: "{{ balancer_config.due }}"
+      drained: "{{ hlb_survey.hosts[inventory_hostname].drained }}"
+      ready: "{{ hlb_survey.ready }}"
+  when: balancer_config is not skipped

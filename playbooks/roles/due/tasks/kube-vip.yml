@@ -3,7 +3,5 @@
     name: kube_vip
 
 - name: Report a kube-vip that differs from the inventory
-  due:
-    playbook: configure.yml
-    reason: its kube-vip has other settings than the inventory, or was written by another version of hlb
-  when: not kube_vip_pod.same_content
+  due_rule:
+    kube_vip: { differs: "{{ not kube_vip_pod.same_content }}" }

@@ -72,24 +72,15 @@
   run_once: true
   when: hlb_survey.has_api
 
-# A kubelet has no serving certificate while its request is pending, and "Debug endpoints are disabled" is an answer.
 - name: Report a kubelet that the API server cannot reach
-  due:
-    findings:
-      - host: "{{ inventory_hostname }}"
-        kind: broken
-        code: kubelet/unreachable
-        reason: >-
-          the API server cannot reach its kubelet, so "kubectl logs" and "kubectl exec" fail: {{ due_kubelet.problem }}.
-          {% if 'tls: ' in due_kubelet.problem %}kubelet has no usable serving certificate. Look for its request with "kubectl get csr",
-          and for serverTLSBootstrap in /var/lib/kubelet/config.yaml{% else %}Check the port 10250 between the hosts, and the permissions
-          of the API server{% endif %}
-  when:
-    - due_kubelet.problem | default('') != '' and 'MethodNotAllowed' not in due_kubelet.problem
-    - hlb_node.allow | intersect(['kubelet/unreachable', 'api/unproven']) | length == 0
-    - hlb_survey.findings | selectattr('kind', 'eq', 'broken') | list | length == 0
-    - due_requests.findings | selectattr('host', 'eq', inventory_hostname) | list | length == 0
-    - due_settings.findings | selectattr('kind', 'eq', 'due') | list | length == 0
+  due_rule:
+    kubelet:
+      problem: "{{ due_kubelet.problem }}"
+      allow: "{{ hlb_node.allow }}"
+      survey: "{{ hlb_survey.findings }}"
+      requests: "{{ due_requests.findings }}"
+      settings: "{{ due_settings.findings }}"
+  when: due_kubelet is not skipped and due_kubelet.problem != ''
 
 # These checks must be the last ones: they simulate a change, after which the state of the host is uncertain.
 - name: Compare kube-vip with the inventory
