@@ -4,7 +4,7 @@
 #   hlb plan -i inventory       lists what is pending
 #   hlb apply -i inventory      runs what is pending
 #
-# Copy this playbook to add checks of your own with the module "due".
+# To add your own checks, name a file of tasks in the setting "plan_checks". They report with the module "due".
 
 - operation:
     danger: read-only
@@ -14,3 +14,8 @@
   check_mode: true
   roles:
     - due
+  tasks:
+    # These come last, because a change that they simulate would make the results of later checks unknown.
+    - name: Run the tasks of "plan_checks"
+      include_tasks: "{{ hlb_node.plan_checks }}"
+      when: hlb_node.plan_checks | length > 0

@@ -172,6 +172,11 @@ export const cliCodes = {
     explanation:
       'Nothing was changed. The message gives the cause: a saved plan is missing or out of date, a restore needs the name of a backup, no reversible upgrade is open, or a value of a rollout cannot be evaluated.',
   },
+  'cli/copied-playbook': {
+    title: 'due.yml cannot be used as a copy',
+    explanation:
+      'A copy keeps the checks and internal steps of the release that made it, so "hlb plan" would miss what later releases find. Put your own checks into a file of tasks, and name it in the setting "plan_checks".',
+  },
   'cli/nothing-to-ask': {
     title: 'The inventory has no host to ask',
     explanation: '"hlb inventory --graph" shows all hosts and groups.',

@@ -1,8 +1,10 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
-import { isAbsolute, join } from 'node:path';
+import { isAbsolute, join, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 export const shippedFolder = fileURLToPath(new URL('../../playbooks', import.meta.url));
+
+export const isShipped = (path: string): boolean => resolve(path).startsWith(shippedFolder + sep);
 
 /** A playbook that is part of hlb. */
 export interface ShippedPlaybook {

@@ -3,6 +3,7 @@ import { exitCodes } from '../../core/exit-codes.ts';
 import { loadPlaybooks } from '../../project/playbook/load.ts';
 import { counted } from '../../report/counted.ts';
 import { writeDiagnostics } from '../diagnostics.ts';
+import { refuseCopiedDue } from '../due/copied-playbook.ts';
 import { type Input, loadInput } from '../input/load.ts';
 import type { InputOptions, OutputOptions } from '../option-values.ts';
 import { problem } from '../problem.ts';
@@ -21,6 +22,7 @@ export async function check(
   const diagnostics = [
     ...input.diagnostics,
     ...(playbooks.length > 0 ? [] : loadPlaybooks([], { ...input.loadOptions, isInventoryCheck: true }).diagnostics),
+    ...refuseCopiedDue(),
     ...(isNothing ? [problem('cli/no-inventory', 'There is nothing to check', help)] : []),
   ];
   writeDiagnostics(diagnostics, {

@@ -24,6 +24,7 @@ import { type ReadOnlyRun, readOnlyRun } from '../read-only/run.ts';
 import { localOrShipped } from '../shipped-playbooks.ts';
 import type { System } from '../../system/system.ts';
 import { createDueCollector, duePath, duePlayText } from './collect.ts';
+import { pathOfFinder } from './copied-playbook.ts';
 import { type Margin, marginIn } from './margins.ts';
 import { collectPlanInputs } from './plan-inputs.ts';
 import { type BoundInputs, bindInputs } from './saved-plan.ts';
@@ -59,7 +60,7 @@ export async function findDue(
   known?: Passwords,
   limits: Pick<Controller, 'forbids'> = {},
 ): Promise<FoundDue | number> {
-  const input = await loadInput([localOrShipped(playbook)], options, system);
+  const input = await loadInput([pathOfFinder(playbook)], options, system);
   const { redactor } = input;
   let found: FoundDue | undefined;
   const limit = options.limit === undefined ? undefined : limitHosts(options.limit, input.inventory);

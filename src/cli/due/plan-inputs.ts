@@ -19,7 +19,7 @@ import type { InputOptions } from '../option-values.ts';
 import type { DescribedHost } from '../read-only/described-hosts.ts';
 import { withOwnPlay } from '../read-only/own-play.ts';
 import { inputDigests } from '../runs/inputs.ts';
-import { shippedFolder } from '../shipped-playbooks.ts';
+import { isShipped, shippedFolder } from '../shipped-playbooks.ts';
 
 /** Collects everything on the controller that decides what the pending playbooks do. */
 export interface PlanInputs {
@@ -31,8 +31,6 @@ export interface PlanInputs {
    */
   readonly complete: (pending: readonly Play[]) => Promise<ReadonlyMap<string, string>>;
 }
-
-const isShipped = (path: string): boolean => resolve(path).startsWith(shippedFolder + sep);
 
 export function collectPlanInputs(
   usual: RunOptions,

@@ -12,6 +12,7 @@ import type { System } from '../../system/system.ts';
 import { offerSettings } from '../verbs/setting-edits.ts';
 import { writeNewFiles } from '../write-files.ts';
 import { duePath, duePlayText } from './collect.ts';
+import { refuseCopiedDue } from './copied-playbook.ts';
 import { type DueOptions, type FoundDue, findDue } from './find.ts';
 import { changesSince, SavedPlan, savedText } from './saved-plan.ts';
 import { doctorText, dueJson, dueText, type PreviewedWork, warningText } from './text.ts';
@@ -29,7 +30,7 @@ export interface ShowDueOptions extends DueOptions {
  */
 export async function showDue(options: ShowDueOptions, given: string, system: System): Promise<number> {
   const binds = options.out === undefined ? {} : { binds: { file: options.out } };
-  const found = await findDue('due.yml', { ...options, ...binds }, system);
+  const found = await findPending({ ...options, ...binds }, system);
   if (typeof found === 'number') return found;
   if (options.json === true) system.out.write(`${found.redactor.text(jsonOf('due', found, given))}\n`);
   else print(found, given, options, system);
@@ -72,7 +73,7 @@ export async function applyDue(options: ApplyOptions, given: string, system: Sys
     return exitCodes.badInput;
   }
   const binds = reviewed && { binds: { file: options.plan ?? '', saved: reviewed.inputs } };
-  const found = await findDue('due.yml', { ...options, ...binds }, system);
+  const found = await findPending({ ...options, ...binds }, system);
   if (typeof found === 'number') return found;
   warn(found, given, options, system);
   print(found, given, options, system);
@@ -111,6 +112,11 @@ export async function applyDue(options: ApplyOptions, given: string, system: Sys
   print(after, given, options, system);
   if (isBlocked(after)) return exitCodes.refused;
   return dueIn(after).length > 0 ? exitCodes.pending : exitCodes.ok;
+}
+
+async function findPending(options: DueOptions, system: System): Promise<FoundDue | number> {
+  const copied = refuseCopiedDue();
+  return copied.length > 0 ? refuse(copied, system, options) : findDue('due.yml', options, system);
 }
 
 const isBlocked = ({ work }: FoundDue): boolean => blockingIn(work).length > 0;

@@ -73,6 +73,13 @@ export function copyPlaybook(name: string, system: System): number {
     const help = near === undefined ? '"hlb playbooks" lists them' : `Did you mean "${near}"?`;
     return refuse([problem('cli/unknown-name', `hlb has no playbook "${name}"`, help)], system);
   }
+  if (name === 'due.yml') {
+    const help = 'To add your own checks to "hlb plan", name a file of tasks in the setting "plan_checks"';
+    return refuse(
+      [problem('cli/copied-playbook', 'A copy of due.yml would miss the checks of later releases', help)],
+      system,
+    );
+  }
   const parts = partsOfShipped(name);
   const taken = parts.find((part) => existsSync(join(system.cwd, part)));
   if (taken !== undefined) {

@@ -52,7 +52,9 @@ export async function runVerb(
   if (otherWay !== undefined)
     return reject(problem('cli/unknown-name', `Expected either --${way} or --${otherWay}, found both`));
   const endsUpgrade = way === 'undo' || way === 'finish';
-  const found = verb.name === 'restore' || endsUpgrade ? await findDue('due.yml', given, system) : undefined;
+  // The operator's own checks are left out, because a mistake in them must not block a restore or an undo.
+  const withoutOwnChecks = { ...given, extraVars: [...(given.extraVars ?? []), JSON.stringify({ plan_checks: '' })] };
+  const found = verb.name === 'restore' || endsUpgrade ? await findDue('due.yml', withoutOwnChecks, system) : undefined;
   if (typeof found === 'number' && (file === undefined || found !== exitCodes.failed)) return found;
   if (endsUpgrade && typeof found === 'object') {
     const target = found.survey && targetOf(way, found.survey);

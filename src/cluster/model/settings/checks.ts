@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { oneSlipAway } from '../../../core/near.ts';
 import { allowableCodes, traitsOf } from '../finding-codes.ts';
-import { commaSeparated, integer } from './types.ts';
+import { commaSeparated, integer, text } from './types.ts';
 import { nextRun, setting } from './setting.ts';
 
 /** Splits `CODE` or `CODE=HOST,HOST`. */
@@ -48,6 +48,11 @@ export const checks = {
     allow: setting(z.preprocess((value) => [value].flat(), z.array(allowance)).default([]), {
       description:
         'The refusals to override, each as CODE or CODE=HOSTS, as a refusal prints it. The lists of all groups, of the host and of --allow add up.',
+      change: nextRun,
+    }),
+    plan_checks: setting(text.default(''), {
+      description:
+        'The absolute path of a file with your own tasks, which "hlb plan" runs in check mode. They report with the module "due".',
       change: nextRun,
     }),
   },

@@ -37,6 +37,11 @@ export const clusterCodes = {
     explanation:
       'The paths of "control_plane_files" and "kubeadm_patches" begin at the folder of the inventory. A file must stay below /etc/kubernetes and must not replace one of kubeadm or hlb. kubeadm applies only patches named TARGET[SUFFIX][+TYPE].yaml or .json, and skips other files.',
   },
+  'cluster/changing-check': {
+    title: 'A task of "plan_checks" could change a host',
+    explanation:
+      '"hlb plan" changes nothing, so your own checks run in check mode and cannot leave it. hlb cannot know what a command does, and does not run it there. Use a module that reads, or one that would make the change, and test its result with "is changed".',
+  },
   'cluster/exposed-secret': {
     title: 'A setting has a secret that others can read in the cluster',
     explanation:

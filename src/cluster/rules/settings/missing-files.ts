@@ -15,6 +15,7 @@ export function missingFiles(
   const named = {
     before_node: nodes.map((node) => node.before_node),
     after_node: nodes.map((node) => node.after_node),
+    plan_checks: nodes.map((node) => node.plan_checks),
     kube_vip_manifest: cluster.lb_placement === 'kube_vip' ? nodes.map((node) => node.kube_vip_manifest) : [],
     network_plugin: isFile ? [source.location] : [],
   };

@@ -1,7 +1,7 @@
 import { once } from '../../../core/memo.ts';
 import type { Template } from '../../../language/expr/api.ts';
 import { type Moment, type Read, readsOfTask } from '../evaluated.ts';
-import type { Loading } from '../loading.ts';
+import { createLoading, type Loading } from '../loading.ts';
 import type { Play, Playbook, Task } from '../tree.ts';
 import { type BridgedTask, noteBridged } from './bridged.ts';
 import { checkClusterSettings, checkMisplacedSettings } from './cluster-settings.ts';
@@ -20,6 +20,7 @@ import { checkBehindEnds, checkNever, isEnd, isRefusal } from './never-runs.ts';
 import { isCaught, loadingAt, refuseMistakesOnCluster, reportFound } from './only-if.ts';
 import { checkInternalVariables, checkOperationInputs } from './operation-inputs.ts';
 import { failsAllHosts, reachOf } from './reach.ts';
+import { readPlanChecks, refuseChangingChecks } from './plan-checks.ts';
 import { checkPlaySettings } from './play-settings.ts';
 import { checkRoleArguments } from './role-arguments.ts';
 import { anything, type Sources, templateNames } from './sources.ts';
@@ -46,6 +47,7 @@ export function checkPlaybooks(
   const tools = createTools(loading);
   const scopes = playbooks.flatMap(({ plays }) => plays.map((play) => checkPlay(world, tools, play)));
   const settings = checkClusterSettings(world, scopes, texts);
+  for (const [file, hosts] of world.planChecks ?? []) checkPlanChecks(loading, file, hosts);
   checkUnread(
     world,
     scopes.map((scope) => scope.sources),
@@ -58,6 +60,18 @@ export function checkPlaybooks(
     checkOperationInputs(loading, operations, scopes, settings);
   else checkUnreadExtra(world, scopes, texts, settings);
   return world.bridged.all;
+}
+
+/** The operator's checks get a reading of their own, in which the results that hlb's roles register are undefined. */
+function checkPlanChecks({ options, report }: Loading, file: string, hosts: readonly string[]): void {
+  const loading = createLoading(options);
+  const play = readPlanChecks(loading, file, hosts);
+  if (play !== undefined) {
+    const tools = createTools(loading);
+    checkPlay(createWorld(loading), tools, play);
+    refuseChangingChecks(loading, play, tools.expander);
+  }
+  report.add(loading.report.all());
 }
 
 export function checkPlay(world: World, tools: Tools, play: Play): PlayScope {

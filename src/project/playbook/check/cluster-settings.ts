@@ -5,7 +5,9 @@ import { authorityProblems, fileProblems } from '../../../cluster/rules/settings
 import { missingFiles } from '../../../cluster/rules/settings/missing-files.ts';
 import { foreignNames, meantSetting, misnamedGroups, settingsOfNodes } from '../../../cluster/model/settings/names.ts';
 import { settings } from '../../../cluster/model/settings/all.ts';
+import type { NodeModel } from '../../../cluster/model/settings/model.ts';
 import type { Diagnostic } from '../../../core/diagnostic.ts';
+import { addTo } from '../../../core/lists-by-key.ts';
 import { perKey } from '../../../core/memo.ts';
 import type { Location } from '../../../core/source.ts';
 import { toJson } from '../../../core/value.ts';
@@ -26,7 +28,7 @@ import { placeOfKey, placeOfRegister } from './name-place.ts';
 import { answersBeforeRun } from './setting-lookups.ts';
 import { everyLayer } from './sources.ts';
 import { createExpander, tasksBelow } from './walk.ts';
-import { type PlayScope, readsModel, type World } from './world.ts';
+import { includesPlanChecks, type PlayScope, readsModel, type World } from './world.ts';
 
 /**
  * Checks the settings of the cluster, if a play reads them or the inventory is checked alone. Returns the names that this check accounts for: the settings, and
@@ -55,14 +57,29 @@ export function checkClusterSettings(
       help: `Rename the group to "${meant}". If its hosts are not nodes of this cluster, give it a different name`,
     })),
   );
-  checkValues(world, inventory, extraVars, first);
+  const hosts = checkValues(world, inventory, extraVars, first);
+  // A mistake in the checks must not stop an operation that does not run them.
+  if (world.loading.options.isCheck === true || scopes.some(includesPlanChecks))
+    world.planChecks = hostsByPlanChecks(hosts, world.loading.options.exists);
   return new Set([...settings.keys(), ...checkNames(world.loading, inventory, extraVars, scopes, texts)]);
 }
 
 const isOutside = (inventory: Inventory, host: string): boolean =>
   !Object.values(clusterGroups).some((group) => groupNames(inventory, host).includes(group));
 
-function checkValues(world: World, inventory: Inventory, extra: Variables, first: PlayScope | undefined): void {
+function hostsByPlanChecks(hosts: readonly NodeModel[], exists: (path: string) => boolean) {
+  const byFile = new Map<string, string[]>();
+  for (const { name, plan_checks: file } of hosts) if (file !== '' && exists(file)) addTo(byFile, resolve(file), name);
+  return byFile;
+}
+
+/** Returns the settings of all nodes and balancers. */
+function checkValues(
+  world: World,
+  inventory: Inventory,
+  extra: Variables,
+  first: PlayScope | undefined,
+): readonly NodeModel[] {
   const { options, report } = world.loading;
   const around: Surroundings = {
     extra,
@@ -87,15 +104,17 @@ function checkValues(world: World, inventory: Inventory, extra: Variables, first
     // A missing file must not stop an operation that does not read it, such as a restore.
     ...(options.isCheck === true ? missingFiles(model, nodes, options.exists) : []),
   ];
+  const hosts = [...nodes, ...modelsOf(model.balancer_hosts)];
   report.add([
     ...diagnostics,
-    ...onePerPlace(hostProblems(origin, [...nodes, ...modelsOf(model.balancer_hosts)])),
+    ...onePerPlace(hostProblems(origin, hosts)),
     ...problems.map((problem) => diagnosticOf(problem, definitions)),
   ]);
   const exposed = options.hasSecret === undefined ? [] : exposedSecrets(model, nodes, options.hasSecret);
   report.add(exposed.map((problem) => ({ ...diagnosticOf(problem, definitions), severity: 'warning' })));
   for (const path of new Set(nodes.flatMap((one) => [one.before_node, one.after_node])))
     if (typeof path === 'string' && path !== '' && options.exists(path)) checkHook(world, path);
+  return hosts;
 }
 
 /** Reads a file of `before_node` or `after_node`. What is wrong in a task without a condition of its own is an error. */

@@ -16,7 +16,7 @@ import type { Tools } from './tools.ts';
 import { readsOfInclude } from '../evaluated.ts';
 import { checkReads, readerOf } from './variables.ts';
 import { type Brought, choosing, computedFrom, contentsOf, tasksBelow, type Visitor, walk } from './walk.ts';
-import { addRole, type PlayScope, readsModel, type View } from './world.ts';
+import { addRole, includesPlanChecks, type PlayScope, readsModel, type View } from './world.ts';
 
 /** Checks an include and records the variables and handlers it adds. Returns the context for the included tasks. */
 export function enterInclude(
@@ -75,6 +75,8 @@ function readPossible(view: View, tools: Tools, include: Include, read: Set<stri
   const loading = world.loading.ifRead();
   const from = { file: include.file, role: include.role, baseDir: scope.play.baseDir };
   const paths = include.what === 'role' ? undefined : possibleFiles(loading, from, 'included', include.target, include);
+  // The file of "plan_checks" is checked as a play of its own, and no task follows it.
+  if (paths === undefined && includesPlanChecks(scope)) return;
   if (paths === undefined) {
     // hlb's own role includes its operations, which a test reads, and the hooks, which cluster-settings.ts reads.
     const isOwn = include.role?.name === 'maintenance' && readsModel(scope);

@@ -45,6 +45,8 @@ export interface World {
   openGroups: boolean;
   /** An include of hlb's role `maintenance`, in whose place the hooks of the settings are read. */
   hookInclude?: Include;
+  /** The files of the setting `plan_checks` that have to be checked, each with its hosts. */
+  planChecks?: ReadonlyMap<string, readonly string[]>;
   /** Variables that a condition or a default has tested so far, so that the playbook expects them to be missing. */
   readonly optional: Set<string>;
   /** Those among them that `fail` or `assert` has tested: a run without them may stop there with its own message. */
@@ -166,6 +168,9 @@ export function isEmpty(inventory: Inventory): boolean {
 export function readsModel({ readNames, play }: PlayScope): boolean {
   return play.operation !== undefined || readNames.has('hlb_cluster') || readNames.has('hlb_node');
 }
+
+/** Reports whether this is the play of `hlb plan`, which includes the file of the setting `plan_checks`. */
+export const includesPlanChecks = ({ play }: PlayScope): boolean => play.operation?.name === 'due.yml';
 
 /** Returns the hosts of the inventory that a literal pattern matches. */
 export function hostsOfPlay(play: Play, inventory: Inventory): readonly string[] | undefined {
