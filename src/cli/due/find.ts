@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { refusalText } from '../../cluster/model/finding-text.ts';
 import { changesWhatGuardsCount } from '../../cluster/rules/order.ts';
 import type { Judged } from '../../cluster/rules/judge.ts';
+import { blockingIn, type DueWork } from '../../cluster/rules/work.ts';
 import { hasErrors } from '../../core/diagnostic.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
 import type { Redactor } from '../../core/redact.ts';
@@ -23,7 +24,8 @@ import { withOwnPlay } from '../read-only/own-play.ts';
 import { type ReadOnlyRun, readOnlyRun } from '../read-only/run.ts';
 import { localOrShipped } from '../shipped-playbooks.ts';
 import type { System } from '../../system/system.ts';
-import { blockingIn, createDueCollector, duePath, duePlayText, type DueWork } from './collect.ts';
+import { createDueCollector, duePath, duePlayText } from './collect.ts';
+import { pathOfFinder } from './copied-playbook.ts';
 import { type Margin, marginIn } from './margins.ts';
 import { collectPlanInputs } from './plan-inputs.ts';
 import { type BoundInputs, bindInputs } from './saved-plan.ts';
@@ -59,7 +61,7 @@ export async function findDue(
   known?: Passwords,
   limits: Pick<Controller, 'forbids'> = {},
 ): Promise<FoundDue | number> {
-  const input = await loadInput([localOrShipped(playbook)], options, system);
+  const input = await loadInput([pathOfFinder(playbook)], options, system);
   const { redactor } = input;
   let found: FoundDue | undefined;
   const limit = options.limit === undefined ? undefined : limitHosts(options.limit, input.inventory);

@@ -11,7 +11,7 @@ import { didYouMean } from '../../core/suggest.ts';
 import { hostsOf } from '../../project/inventory/relations.ts';
 import type { System } from '../../system/system.ts';
 import { refuse } from '../diagnostics.ts';
-import type { DueWork } from '../due/collect.ts';
+import type { DueWork } from '../../cluster/rules/work.ts';
 import { findDue } from '../due/find.ts';
 import { type Input, loadInput } from '../input/load.ts';
 import { commandTextOf, sharedOptions } from '../play/command-text.ts';
@@ -52,7 +52,9 @@ export async function runVerb(
   if (otherWay !== undefined)
     return reject(problem('cli/unknown-name', `Expected either --${way} or --${otherWay}, found both`));
   const endsUpgrade = way === 'undo' || way === 'finish';
-  const found = verb.name === 'restore' || endsUpgrade ? await findDue('due.yml', given, system) : undefined;
+  // The operator's own checks are left out, because a mistake in them must not block a restore or an undo.
+  const withoutOwnChecks = { ...given, extraVars: [...(given.extraVars ?? []), JSON.stringify({ plan_checks: '' })] };
+  const found = verb.name === 'restore' || endsUpgrade ? await findDue('due.yml', withoutOwnChecks, system) : undefined;
   if (typeof found === 'number' && (file === undefined || found !== exitCodes.failed)) return found;
   if (endsUpgrade && typeof found === 'object') {
     const target = found.survey && targetOf(way, found.survey);
