@@ -160,6 +160,8 @@
   story: bootstrap
 - due: {reason: its certificates expire in 41 days, playbook: renew-certificates.yml}
   law: reads
+- due_rule: {join_tokens: {left: []}}
+  law: reads
 - crictl_wait: {}
   story: bootstrap
 - balancer_migration: {}
