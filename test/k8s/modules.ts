@@ -1,11 +1,7 @@
-import { join } from 'node:path';
 import { expect } from 'vitest';
 import { readEvents } from '../../src/engine/runs/read-events.ts';
-import { createRunStore } from '../../src/engine/runs/run-store.ts';
 import { readLaws } from '../rig/laws.ts';
-import { projectFolder } from './operator.ts';
-
-const runs = createRunStore(join(projectFolder, '.local/state/hlb'));
+import { runs, runsOf } from './operator.ts';
 
 /** Returns the modules that have succeeded on a host in a run. */
 async function modulesOf(runId: string): Promise<readonly string[]> {
@@ -18,16 +14,7 @@ async function modulesOf(runId: string): Promise<readonly string[]> {
 
 /** Runs a story, and expects that it applies each module that test/lab/laws.yml leaves to it. */
 export async function expectModulesOf(playbook: string, work: () => Promise<void>): Promise<void> {
-  const before = runs.list();
-  await work();
-  const applied = (
-    await Promise.all(
-      runs
-        .list()
-        .filter((id) => !before.includes(id))
-        .map(modulesOf),
-    )
-  ).flat();
+  const applied = (await Promise.all((await runsOf(work)).map(modulesOf))).flat();
   const left = readLaws().flatMap(({ story, task }) => (story === playbook ? Object.keys(task) : []));
   expect
     .soft(

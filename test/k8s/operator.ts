@@ -1,16 +1,18 @@
 import { spawn } from 'node:child_process';
 import { appendFileSync, copyFileSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { expect } from 'vitest';
 import { parse, stringify } from 'yaml';
 import { z } from 'zod';
 import { withHome } from '../../src/core/with-home.ts';
 import { backupFolders } from '../../src/cluster/model/backup-places.ts';
+import { createRunStore } from '../../src/engine/runs/run-store.ts';
 import type { LabIo } from '../../src/lab/options.ts';
 import { labFiles, labPlaces } from '../../src/lab/places.ts';
 import { bin, pathWithOnlySsh, type Ran } from '../rig/hlb.ts';
 import type { Hosts } from '../rig/inventory-of.ts';
+import { journalIn, type Records } from '../rig/journals.ts';
 import type { TestLab } from '../rig/lab.ts';
 import { play, type Recap, shipped } from '../rig/shipped.ts';
 
@@ -22,6 +24,21 @@ export const projectFolder = join(labFiles(labPlaces(process.env), labName).home
 export const inventory = join(projectFolder, 'inventory.yml');
 export const snapshotFolder = withHome(projectFolder, backupFolders(undefined, clusterName, projectFolder)[0]);
 const settingsFile = join(projectFolder, 'group_vars', 'all', 'settings.yml');
+
+/** The journals and events of the operator's runs. */
+export const runs = createRunStore(join(projectFolder, '.local/state/hlb'));
+
+export const journalOf = (runId: string): Records => journalIn(dirname(runs.eventsOf(runId)));
+
+/** Returns the ids of the runs that the work has made, in their order. */
+export async function runsOf(work: () => Promise<unknown>): Promise<readonly string[]> {
+  const before = runs.list();
+  await work();
+  return runs
+    .list()
+    .filter((id) => !before.includes(id))
+    .toReversed();
+}
 
 /** Has every line that hlb has printed, with its time. It outlasts the lab. */
 export const logFile = join(labPlaces(process.env).labs, `${labName}.log`);
@@ -47,9 +64,26 @@ interface Phase {
 /** Runs the built hlb in the project, on a controller that has no other program than ssh. */
 export const hlb = (args: readonly string[]): Promise<Ran> => runHlb(args);
 
-function runHlb(args: readonly string[], kill?: Phase): Promise<Ran> {
+/** What Node runs as hlb, with its first arguments. */
+let program: readonly string[] = [bin];
+
+/** Runs another program in place of the built hlb during the work. */
+export async function withProgram(other: readonly string[], work: () => Promise<unknown>): Promise<void> {
+  program = other;
+  await work().finally(() => (program = [bin]));
+}
+
+/** Returns the milliseconds after a line of output at which hlb is killed; undefined to let it go on. */
+type Kill = (line: string, stdout: string) => number | undefined;
+
+const killIn =
+  ({ task, once, afterMs = 400 }: Phase): Kill =>
+  (line, stdout) =>
+    line.startsWith('TASK [') && line.includes(task) && (once?.test(stdout) ?? true) ? afterMs : undefined;
+
+export function runHlb(args: readonly string[], kill?: Kill): Promise<Ran> {
   log(`$ hlb ${args.join(' ')}`);
-  const child = spawn(process.execPath, [bin, ...args], {
+  const child = spawn(process.execPath, [...program, ...args], {
     cwd: projectFolder,
     // With a home of its own, hlb finds no journal of an earlier cluster.
     env: { PATH: pathWithOnlySsh(projectFolder), HOME: projectFolder, LANG: 'C.UTF-8' },
@@ -61,13 +95,8 @@ function runHlb(args: readonly string[], kill?: Phase): Promise<Ran> {
     createInterface({ input: child[stream] }).on('line', (line) => {
       printed[stream] += `${line}\n`;
       log(`  ${line}`);
-      if (
-        kill !== undefined &&
-        line.startsWith('TASK [') &&
-        line.includes(kill.task) &&
-        (kill.once?.test(printed.stdout) ?? true)
-      )
-        setTimeout(() => child.kill('SIGKILL'), kill.afterMs ?? 400);
+      const afterMs = kill?.(line, printed.stdout);
+      if (afterMs !== undefined) setTimeout(() => child.kill('SIGKILL'), afterMs);
     });
   }
   return new Promise((resolve, reject) => {
@@ -119,7 +148,9 @@ export async function succeeds(playbook: string, ...args: readonly string[]): Pr
 
 /** Runs a shipped playbook, and kills hlb in this phase. */
 export async function killedAt(phase: Phase, playbook: string, ...args: readonly string[]): Promise<void> {
-  const ran = await play(shipped(playbook), inventory, ['--verbose', ...args], { hlb: (all) => runHlb(all, phase) });
+  const ran = await play(shipped(playbook), inventory, ['--verbose', ...args], {
+    hlb: (all) => runHlb(all, killIn(phase)),
+  });
   expect(ran.code, endOf(ran)).toBeNull();
 }
 
