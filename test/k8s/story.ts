@@ -41,6 +41,8 @@ export interface Story {
   readonly stops?: readonly string[];
   /** A node that the story drains. It gets workloads without a budget; in `npm run test:system` only for drain-node.yml. */
   readonly drains?: string;
+  /** For an operation with a planner: the options of its first measured run, whose visits a dry run must announce. */
+  readonly planned?: readonly string[];
   /** Default: no client may lose a request. */
   readonly tolerates?: Tolerance;
   /** For a playbook that stops the API by design. `does` says why. */

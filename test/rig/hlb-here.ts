@@ -15,6 +15,7 @@ export async function ranHere(
   dir: string,
   args: readonly string[],
   env: Readonly<Record<string, string>> = {},
+  replaced: Partial<System> = {},
 ): Promise<RanHere> {
   const out: string[] = [];
   const err: string[] = [];
@@ -41,6 +42,7 @@ export async function ranHere(
     exit: (code) => {
       throw new Error(`hlb ended the process with ${code}`);
     },
+    ...replaced,
   };
   let code = -1;
   const program = createProgram(system, (ended) => {

@@ -2,6 +2,7 @@ import { expect } from 'vitest';
 import type { Cluster } from '../../rig/cluster.ts';
 import type { Ran } from '../../rig/hlb.ts';
 import { offerUpdate } from '../../rig/lab-repository.ts';
+import { isRecording } from '../cuts.ts';
 import { expectCluster, namesOf } from '../final-state.ts';
 import { expectKubeconfigWorks } from '../kubeconfig.ts';
 import { leaderElection, replacedBalancers } from '../losses.ts';
@@ -96,6 +97,7 @@ const takeBack: Story = {
 
 const drain: Story = {
   playbook: 'drain-node',
+  planned: ['--limit', 'w1'],
   isCheckedLater: true,
   drains: 'w1',
   does: 'drains a node and uncordons it, while cp1 refuses SSH',
@@ -136,8 +138,14 @@ const uncordon: Story = {
   },
 };
 
+/** With `restart_all`, every run visits every host. The cut points need a reason that ends with the restart. */
+const restartOptions = isRecording ? [] : ['-e', 'restart_all=true'];
+const outdateComponents =
+  'cd /etc/kubernetes && touch pki/etcd/server.crt pki/apiserver.crt controller-manager.conf scheduler.conf';
+
 const restart: Story = {
   playbook: 'restart-control-plane',
+  planned: restartOptions,
   does: 'restarts every component of all three control planes',
   isLong: true,
   stops: standard.control,
@@ -147,13 +155,15 @@ const restart: Story = {
     const running = async (): Promise<readonly string[]> =>
       (await Promise.all(standard.control.map((host) => containersOf(cluster, host, parts)))).flat();
     const before = await running();
-    await measured(() => changes('restart-control-plane.yml', '-e', 'restart_all=true'));
+    if (isRecording) for (const host of standard.control) await cluster.ok(host, outdateComponents);
+    await measured(() => changes('restart-control-plane.yml', ...restartOptions));
     expect((await running()).filter((id) => before.includes(id))).toEqual([]);
   },
 };
 
 const renew: Story = {
   playbook: 'renew-certificates',
+  planned: [],
   does: 'renews a certificate of cp1 that expires in 40 days, and restarts its API server',
   isLong: true,
   stops: ['cp1'],
@@ -278,6 +288,7 @@ const migrate: Story = {
 
 const reboot: Story = {
   playbook: 'reboot-nodes',
+  planned: [],
   drains: 'w1',
   does: 'reboots cp1 and the worker',
   isLong: true,
@@ -295,6 +306,7 @@ const reboot: Story = {
 
 const patch: Story = {
   playbook: 'patch-nodes',
+  planned: [],
   drains: 'w1',
   does: 'updates a package on cp1, and one that requires a reboot on the worker',
   isLong: true,

@@ -33,6 +33,7 @@ chmod +x /usr/local/bin/crictl`;
 
 export const reversible: Story = {
   playbook: 'reversible-upgrade',
+  planned: ['-e', `kubernetes_version=${newer}`],
   does: 'upgrades the control planes and undoes that, keeping every write; the undo is killed once',
   upgrades: true,
   isLong: true,

@@ -68,15 +68,8 @@ export function replaying({ recording, recordedAddress, workers }: Simulation, r
   };
 
   const answer = (host: string, worker: string, step: Step): StepResult => {
-    const done = (code: number, stdout: string, stderr: string): StepResult => ({
-      status: 'done',
-      code,
-      stdout: Buffer.from(stdout, 'latin1'),
-      stderr: Buffer.from(stderr, 'latin1'),
-      durationMs: 0,
-    });
-    if (isLock(step)) return done(0, 'held 1\n', '');
-    if (isProbe(step)) return done(0, 'endpoint https://127.0.0.1:6443 0 200 0.010\n', '');
+    const usual = usualAnswer(step);
+    if (usual !== undefined) return usual;
     const script = worker === '' ? step.script : step.script.replaceAll(addressOf(worker), recordedAddress);
     const answers = recording[keyOf(host, script)] ?? [];
     const found = answers.findLast((one) => one.changes <= (changes.get(worker) ?? 0)) ?? answers[0];
@@ -84,17 +77,42 @@ export function replaying({ recording, recordedAddress, workers }: Simulation, r
     return done(found.code, outputOf(step, worker, found.stdout), found.stderr);
   };
 
+  return simulatedHosts(real, async (host, steps) => {
+    await setImmediate();
+    const worker = workerOf(host, steps);
+    const results = steps.map((step) => answer(host, worker, step));
+    if (isChange(steps)) changes.set(worker, (changes.get(worker) ?? 0) + 1);
+    return results;
+  });
+}
+
+/** Returns the result of a step that has ended. Each character of its output is one byte. */
+export const done = (code: number, stdout: string, stderr = ''): Extract<StepResult, { status: 'done' }> => ({
+  status: 'done',
+  code,
+  stdout: Buffer.from(stdout, 'latin1'),
+  stderr: Buffer.from(stderr, 'latin1'),
+  durationMs: 0,
+});
+
+/** Answers the steps that are not recorded: a lock is always granted, and a probe always reaches the API. */
+export function usualAnswer(step: Step): StepResult | undefined {
+  if (isLock(step)) return done(0, 'held 1\n');
+  return isProbe(step) ? done(0, 'endpoint https://127.0.0.1:6443 0 200 0.010\n') : undefined;
+}
+
+/** Returns a transport in which `answer` serves the round trips of all remote hosts. */
+export function simulatedHosts(
+  real: Transport,
+  answer: (host: string, steps: readonly Step[]) => Promise<readonly StepResult[]>,
+): Transport {
   const connectionTo = (host: string): Connection => {
     let roundTrips = 0;
     const sessionFor = (purpose: string | undefined): Session => ({
       user: 'root',
       run: async (steps) => {
         if (purpose === undefined && !isRenewal(steps)) roundTrips += 1;
-        await setImmediate();
-        const worker = workerOf(host, steps);
-        const results = steps.map((step) => answer(host, worker, step));
-        if (isChange(steps)) changes.set(worker, (changes.get(worker) ?? 0) + 1);
-        return ok(results);
+        return ok(await answer(host, steps));
       },
     });
     return {

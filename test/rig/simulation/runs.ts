@@ -52,11 +52,17 @@ export const mostRoundTrips = (nodes: number): number => 11 * nodes + 40;
 const Group = z.looseObject({ hosts: z.record(z.string(), z.looseObject({ ansible_host: z.string() })) });
 const Inventory = z.looseObject({ control_plane: Group, workers: Group });
 
+/** Bundles a program of this folder, and returns its path. The working directory must be the project's. */
+export function buildProgram(name: 'main' | 'recorder'): string {
+  const outfile = join(process.cwd(), `dist/simulation/${name}.js`);
+  const entryPoints = [`test/rig/simulation/${name}.ts`];
+  buildSync({ entryPoints, outfile, bundle: true, format: 'esm', platform: 'node', packages: 'external' });
+  return outfile;
+}
+
 /** `dir` takes the recordings and the output. The working directory must be the project's. `flags` are options of Node. */
 export function createRuns(labInventory: string, dir: string, flags: readonly string[] = []): Runs {
-  const program = join(process.cwd(), 'dist/simulation/main.js');
-  const entryPoints = ['test/rig/simulation/main.ts'];
-  buildSync({ entryPoints, outfile: program, bundle: true, format: 'esm', platform: 'node', packages: 'external' });
+  const program = buildProgram('main');
   mkdirSync(dir, { recursive: true });
   cpSync(join(dirname(labInventory), 'group_vars'), join(dir, 'group_vars'), { recursive: true });
   const groups = Inventory.parse(parse(readFileSync(labInventory, 'utf8')));
