@@ -9,6 +9,7 @@ import { selected, selection, skipFor } from '../rig/selection.ts';
 import type { Evidence } from '../runner/record.ts';
 import { withApplications } from './applications.ts';
 import { brokenPromises, type Sample, sampleBalancers } from './balancers.ts';
+import { recordingCuts } from './cuts.ts';
 import { contactOf, expectCluster, namesOf } from './final-state.ts';
 import { expectNoLoss, expectOutage, figuresOf, linesOf, withClients } from './losses.ts';
 import { expectModulesOf } from './modules.ts';
@@ -17,6 +18,8 @@ import { nodesOf } from './objects.ts';
 import { hasProject, io, labName, listHosts, log, logFile, settings } from './operator.ts';
 import { loneStories, stories } from './stories/all.ts';
 import { type Stage, type Story, standard, versions } from './story.ts';
+import { expectTraceOf } from './traces.ts';
+import { checkingVisits } from './visits.ts';
 
 // Runs the playbooks on real Kubernetes, in one lab. A story gets the cluster that the one before it has left if that is
 // healthy and has the right hosts, and a new one otherwise. With --keep, the lab of an earlier run is used, and stays.
@@ -114,7 +117,8 @@ describe('on real Kubernetes', skipFor(noKubernetesReason()), () => {
     if (from !== 'new hosts') await noteRuntime(from);
 
     const observed: Observed = { measurements: [], samples: [] };
-    const work = () => expectModulesOf(story.playbook, () => story.run(stageFor(cluster, hosts, evidence, observed)));
+    const stage = checkingVisits(story, recordingCuts(story, stageFor(cluster, hosts, evidence, observed)));
+    const work = () => expectModulesOf(story.playbook, () => expectTraceOf(story.playbook, () => story.run(stage)));
     const hasTime = selection.tier === 'all' || story.playbook === 'drain-node';
     await (story.drains !== undefined && hasTime ? withApplications(cluster, story.drains, work) : work());
     if (to === 'no cluster') return;

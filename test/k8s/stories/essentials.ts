@@ -131,6 +131,7 @@ async function expectHandEditStopsUpgrade(cluster: Cluster): Promise<void> {
 
 export const upgrade: Story = {
   playbook: 'upgrade',
+  planned: ['-e', `kubernetes_version=${versions.newer}`],
   drains: 'w1',
   does: 'is refused while a manifest has a flag that was added by hand, then upgrades all nodes to the next minor version; test:all also kills it on cp2',
   upgrades: true,
