@@ -19,11 +19,7 @@
     inputs:
       undo: { type: bool, description: Whether a reversible upgrade is undone }
 
-- name: Save a backup
-  import_playbook: etcd-snapshot.yml
-  when: not ansible_check_mode and not undo | default(false) | bool and hlb_survey.reversible is not defined
-
-- name: Install kubeadm and pull images
+- name: Begin the upgrade
   hosts: control_plane
   any_errors_fatal: true
   tasks:
@@ -33,6 +29,14 @@
         tasks_from: begin
       when: not ansible_check_mode
 
+- name: Save a backup
+  import_playbook: etcd-snapshot.yml
+  when: not ansible_check_mode and not undo | default(false) | bool and hlb_survey.reversible is not defined
+
+- name: Install kubeadm and pull images
+  hosts: control_plane
+  any_errors_fatal: true
+  tasks:
     - name: Install kubeadm
       import_role:
         name: upgrade
@@ -47,6 +51,7 @@
     batch: 1
   roles:
     - role: maintenance
+      # A control plane that lacks only its kubeadm does not restart.
       maintenance_due: "{{ hlb_visit.stops_api }}"
       maintenance_operation: ../upgrade/tasks/emulate.yml
       maintenance_stops_etcd: false

@@ -42,15 +42,12 @@ describe('the tasks of plan_checks', () => {
     expect(existsSync(join(dir, 'agent'))).toBe(false);
   });
 
-  it('cannot leave check mode in a file that only the run finds', requires('root'), async () => {
-    const { hlb, write, dir } = await project(
-      '- {stat: {path: "{{ inventory_dir }}/late.txt"}, register: late}',
-      '- include_tasks: "{{ late.stat.path }}"',
+  it('may run a command that leaves check mode', requires('root'), async () => {
+    const { hlb } = await project(
+      '- {command: echo degraded, check_mode: false, changed_when: false, register: health}',
+      '- due: {kind: optional, reason: "its storage is {{ health.stdout }}"}',
     );
-    await write('late.txt', `- {${writing}, check_mode: false}\n`);
-    const { code, stderr } = await hlb(['plan']);
-    expect([code, stderr]).toEqual([3, expect.stringContaining('cannot leave the check mode')]);
-    expect(existsSync(join(dir, 'agent'))).toBe(false);
+    expect((await hlb(['plan'])).stdout).toContain('lb1: its storage is degraded');
   });
 
   it('give a warning if their result is unknown', requires('root'), async () => {
@@ -76,8 +73,7 @@ describe('the tasks of plan_checks', () => {
   it.each([
     ['playbook/undefined-variable', '- due: {reason: "{{ nowhere }}"}'],
     ['playbook/unknown-module', '- stats: {path: /etc}'],
-    ['cluster/changing-check', '- command: "true"'],
-    ['cluster/changing-check', `- {block: [{${writing}}], check_mode: false}`],
+    ['cluster/skipped-check', '- command: "true"'],
   ])('are refused with %s before any connection: %s', async (code, task) => {
     const { hlb } = await project(task);
     expect(await hlb(['check'])).toMatchObject({ code: 5, stdout: expect.stringContaining(code) });

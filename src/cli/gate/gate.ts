@@ -97,8 +97,8 @@ export function createGate(options: GateOptions): Gate {
     const unmet = current && play && (await prepare(run, current, play, options));
     if (unmet !== undefined) return unmet;
     // The plays that only check come first, so that the operator reads their report before the question.
-    const onlyChecks = run.options.check || isCheck(play);
-    if (current === undefined || current.isConfirmed || onlyChecks || options.ask === undefined) return undefined;
+    const changesNothing = run.options.check || onlyChecks(play);
+    if (current === undefined || current.isConfirmed || changesNothing || options.ask === undefined) return undefined;
     current.isConfirmed = true;
     return confirm(current, options.ask);
   };
@@ -122,7 +122,7 @@ const refusal = (name: string, reason: string, findings: readonly Finding[] = []
   findings,
 });
 
-const isCheck = (play: Play | undefined): boolean =>
+export const onlyChecks = (play: Play | undefined): boolean =>
   (play?.keywords.checkMode && constantOf(play.keywords.checkMode)) === true;
 
 const changesOf = ({ states }: RunContext): number =>
@@ -225,7 +225,11 @@ async function prepare(
     const unmet = await unmetNeedOf(run, admitted, declared);
     if (unmet !== undefined) return unmet;
   }
-  if (declared.planner === undefined) return undefined;
+  if (declared.planner === undefined) {
+    // The plan of an import ends with it. That of the operation outlasts its imports.
+    if (operation.planner === undefined) run.plan = undefined;
+    return undefined;
+  }
   if (isFirst) return plan(run, admitted, play, 'nothing', options);
   if (planned?.plan.awaitsRepair) return plan(run, admitted, play, 'repair', options);
   return planned && planned.steps < run.finishedSteps.size ? plan(run, admitted, play, 'step', options) : undefined;
@@ -261,7 +265,7 @@ async function plan(
   const { findings, visits, report } = made;
   const { emit, clock } = run.options;
   for (const message of findingTexts(findings.filter((one) => !isRefusal(one))))
-    emit({ type: 'warning', at: clock.now(), message });
+    if (!report.includes(message)) emit({ type: 'warning', at: clock.now(), message });
   const refused = refusalText(findings);
   if (refused !== undefined) return stoppedBy(run, admitted, [refused, ...report].join('\n'), findings);
   admitted.planned = { plan: made, steps: run.finishedSteps.size };

@@ -16,6 +16,7 @@ import { limitHosts } from '../../project/inventory/patterns.ts';
 import { tasksIn } from '../../project/playbook/tasks-in.ts';
 import type { Play } from '../../project/playbook/tree.ts';
 import type { System } from '../../system/system.ts';
+import { onlyChecks } from '../gate/gate.ts';
 import { loadInput } from '../input/load.ts';
 import { limitProblems } from '../input/operation-hosts.ts';
 import type { InputOptions, OutputOptions } from '../option-values.ts';
@@ -63,8 +64,15 @@ const checks = ({ sections }: Play): boolean =>
 /** Returns the plays up to the first one that checks, and those that check directly after it. */
 function upToChecks(plays: readonly Play[]): readonly Play[] {
   const [first] = plays;
-  // The gate calls a planner before the first play, which need not do anything for that.
-  if (first?.declared?.planner !== undefined) return [{ ...first, sections: [] }];
+  if (first?.declared?.planner !== undefined) {
+    const leading = plays.slice(
+      0,
+      plays.findIndex((play) => !onlyChecks(play)),
+    );
+    // The gate calls the planner before the first play, and after a repair before the second. Neither need do anything.
+    const { rolling: _, ...empty } = { ...first, sections: [] };
+    return leading.length > 0 ? leading : [empty, empty];
+  }
   return plays.slice(0, plays.findIndex((play, at) => checks(play) && !plays.slice(at + 1, at + 2).some(checks)) + 1);
 }
 
@@ -88,7 +96,7 @@ export async function preflightReport(options: RunOptions, gate: Gate): Promise<
       for (const line of Reported.safeParse(event.result).data?.report ?? []) lines.add(line);
     options.emit(event);
   };
-  const { exitCode } = await run({ ...options, playbooks, emit }, gate);
+  const { exitCode } = await run({ ...options, playbooks, emit, allowNoHosts: true }, gate);
   return exitCode === exitCodes.ok ? [...lines] : undefined;
 }
 

@@ -124,7 +124,7 @@ export async function readOnlyRun(
       if (latest === undefined) return undefined;
       preview.survey ??= fromData(latest);
       if (hosts?.ok !== true) return undefined;
-      // A preview repairs nothing, so it plans on the cluster as it is.
+      // A preview repairs nothing, so it plans as if a repair had changed nothing.
       const plan =
         plans.get(play.declared) ?? (await planOf(preview, play, { hosts: hosts.value, judged: latest }, 'repair'));
       if (plan !== undefined) setPlan(preview, plan);

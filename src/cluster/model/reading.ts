@@ -44,7 +44,8 @@ export function resultOf<S extends z.ZodType>(module: Module, given: object, sch
 
 /** Reads whether a module would refuse, as an obstacle with this code, or else its warnings. */
 export function refusalBy(module: Module, given: object, code: ObstacleCode): Reading<readonly Work[]> {
-  const params = module.params.parse(given);
+  const { data: params, error } = module.params.safeParse(given);
+  if (error) return { observe: () => [], read: () => error.issues.map(({ message }) => obstacle(code, message)) };
   return {
     ...questionsOf(module, params),
     read: (...known) => {

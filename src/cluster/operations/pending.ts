@@ -35,6 +35,7 @@ export function pendingUpgrade(
   // A host that has rolled itself back while hlb was gone runs the new kubelet with the old API server.
   const server = versions.value.emulated ? version.value : (versions.value.pods?.['kube-apiserver'] ?? running);
   return ok({
+    versions: versions.value,
     due: needsUpgrade(wanted, version.value, versions.value, running),
     cluster_version: version.value,
     kubelet_version: isOlder(server, running) || sameVersion(running, wanted) ? server : running,

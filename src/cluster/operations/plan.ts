@@ -1,5 +1,7 @@
 import { z } from 'zod';
+import { type IsAllowed, withAllowances } from '../model/allowances.ts';
 import type { Finding } from '../model/finding.ts';
+import { findingTexts } from '../model/finding-text.ts';
 import { Selection } from '../model/machine/offline-selection.ts';
 import { Announced } from '../workloads/state.ts';
 
@@ -64,7 +66,7 @@ export const ClusterWork = z.object({
     .exactOptional(),
 });
 
-/** What a planner decides. `hlb plan`, `--dry-run` and the confirmation all show this one result. */
+/** What a planner decides. `hlb plan`, `--dry-run` and the run before its confirmation all print this one result. */
 export interface Plan {
   /** A finding of the kind `refused` is an obstacle, and stops the operation before its first change. */
   readonly findings: readonly Finding[];
@@ -79,3 +81,18 @@ export interface Plan {
 }
 
 export const emptyPlan: Plan = { findings: [], visits: [], work: {}, report: [], impact: [] };
+
+/** Applies the allowances. The report lists what they accept, and the impact also what a drain may then delete. */
+export function withAcceptedRisks<Some extends Pick<Plan, 'findings' | 'report' | 'impact'>>(
+  plan: Some,
+  isAllowed: IsAllowed,
+): Some {
+  const accepted = plan.findings.filter(isAllowed);
+  const linesOf = (some: readonly Finding[]) => findingTexts(withAllowances(some, isAllowed));
+  return {
+    ...plan,
+    findings: withAllowances(plan.findings, isAllowed),
+    report: [...plan.report, ...linesOf(accepted)],
+    impact: [...plan.impact, ...linesOf(accepted.filter(({ code }) => code?.startsWith('drain/')))],
+  };
+}

@@ -1,13 +1,13 @@
-import { allowancesOf, withAllowances } from '../model/allowances.ts';
-import { findingTexts } from '../model/finding-text.ts';
+import { allowancesOf } from '../model/allowances.ts';
 import type { PlannerName } from '../model/operation.ts';
 import type { NodeModel } from '../model/settings/model.ts';
-import type { Plan } from './plan.ts';
+import { type Plan, withAcceptedRisks } from './plan.ts';
 import type { Planner, Situation } from './planner.ts';
 import { configure } from './planners/configure.ts';
-import { drain, removal } from './planners/drain.ts';
+import { drain } from './planners/drain.ts';
 import { patch } from './planners/patch.ts';
 import { reboot } from './planners/reboot.ts';
+import { removal } from './planners/removal.ts';
 import { renew } from './planners/renew.ts';
 import { restart } from './planners/restart.ts';
 import { rotateCa, rotateEncryptionKey } from './planners/rotations.ts';
@@ -43,12 +43,5 @@ export function planOperation(name: PlannerName, { hosts, selected, ...request }
   const nodes = named.filter(({ skipped }) => !skipped);
   const controlPlanes = nodes.filter((node) => node.is_control_plane);
   const plan = planners[name]({ ...request, named, nodes, controlPlanes, contact });
-  const isAllowed = allowancesOf(request.cluster, hosts);
-  // What a drain is allowed to delete belongs to its impact, which a saved plan shows.
-  const losses = plan.findings.filter((one) => one.code?.startsWith('drain/') && isAllowed(one));
-  return {
-    ...plan,
-    findings: withAllowances(plan.findings, isAllowed),
-    impact: [...plan.impact, ...findingTexts(withAllowances(losses, isAllowed))],
-  };
+  return withAcceptedRisks(plan, allowancesOf(request.cluster, hosts));
 }

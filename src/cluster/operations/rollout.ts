@@ -18,7 +18,10 @@ export interface NodeWork extends Omit<z.input<typeof Visit>, 'host' | 'zone'> {
 /** The work of an operation that drains and stops the node, if it is due. */
 export const wholeNode = (due: boolean): NodeWork => ({ due, evicts: due, stops_api: due, stops_etcd: due });
 
-/** A missing answer forbids the operation, since it could hide an obstacle. */
+/**
+ * A missing answer forbids the operation, since it could hide an obstacle. An answer that is only not fetched yet takes this
+ * way too, but hlb then discards the plan and calls the planner again.
+ */
 export const noAnswer = (reason: string): Work => obstacle('host/unreadable', reason);
 
 /** Returns the findings of a reading. */

@@ -45,7 +45,8 @@ export async function dueHosts(
   // The condition of "import_playbook" has also skipped the tasks that set what the rollout's own condition reads.
   const conditions = [...batch.play.play.keywords.when, ...rolling.when];
   // The play has taken up the pending handlers that it defines. The others are of another play, unless an include has them.
-  const mayDefineMore = hasInclude(entries);
+  // A host that a planner has not chosen has no `hlb_visit`, so the handlers of another play must not bring it in.
+  const mayDefineMore = hasInclude(entries) && batch.play.play.declared?.planner === undefined;
   const hasHandlers = (host: HostState): boolean => awaitsHandlers(mayDefineMore ? host : { ...host, pending: [] });
   const due: HostState[] = [];
   for (const host of hosts) {

@@ -10,8 +10,7 @@ import type { Context, Module } from '../../modules/contract/define.ts';
 import { inputsOf, keyOfNeed, type Need, type Resolved, type ResolvedInputs } from '../../modules/contract/need.ts';
 import { readsOfTask } from '../../project/playbook/evaluated.ts';
 import { supportsBackground } from '../../project/playbook/read/background.ts';
-import type { Play, Task } from '../../project/playbook/tree.ts';
-import { constantOf } from '../../language/vars/constant.ts';
+import type { Task } from '../../project/playbook/tree.ts';
 import { evaluateTerm } from '../../language/vars/evaluate.ts';
 import type { Term } from '../../language/vars/term.ts';
 import type { BatchContext } from '../context.ts';
@@ -169,10 +168,6 @@ const isConstant = perObject(
   (task: Task) => task.keywords.delegateTo === undefined && readsOfTask(task).every(({ moment }) => moment !== 'item'),
 );
 
-/** Reports whether a play promises to change no host, whichever files it includes while it runs. */
-const neverChanges = ({ operation, keywords: { checkMode } }: Play): boolean =>
-  operation?.danger === 'read-only' && checkMode !== undefined && constantOf(checkMode) === true;
-
 const lastEvaluation = createMemo<Promise<Evaluation>>();
 
 async function evaluateCall(
@@ -202,8 +197,6 @@ async function evaluateCall(
   const exposure = exposureFailure(task, args.value.params, options);
   if (exposure !== undefined) return fail(exposure);
   if (!check.ok) return fail(templateFailure(check.error));
-  if (!check.value && neverChanges(batch.play.play))
-    return fail(refused('A task cannot leave the check mode of a read-only operation', task.at, 'Remove "check_mode"'));
   const keywords = await callKeywords(task, env, answers, options.diff);
   if (!keywords.ok) return fail(templateFailure(keywords.error));
   if (keywords.value.background > 0 && !supportsBackground(task.module.name)) {

@@ -14,4 +14,4 @@ maintenance_position: "{{ (hlb_cluster.control_planes | map(attribute='name') | 
 maintenance_components: "{{ (['etcd'] if hlb_node.runs_etcd else []) + ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'] }}"
 maintenance_batch: "{{ ansible_play_batch | map('extract', hostvars) | map(attribute='maintenance_drained', default=false) | select | list }}"
 # What the plan, or else check-drains.yml, has announced about the workloads.
-maintenance_announced: "{{ maintenance_checked.announced | default(hlb_plan.announced | default({})) }}"
+maintenance_announced: "{{ hlb_plan.announced | default(maintenance_checked.announced | default({})) }}"

@@ -37,10 +37,10 @@ export const clusterCodes = {
     explanation:
       'The paths of "control_plane_files" and "kubeadm_patches" begin at the folder of the inventory. A file must stay below /etc/kubernetes and must not replace one of kubeadm or hlb. kubeadm applies only patches named TARGET[SUFFIX][+TYPE].yaml or .json, and skips other files.',
   },
-  'cluster/changing-check': {
-    title: 'A task of "plan_checks" could change a host',
+  'cluster/skipped-check': {
+    title: 'A command of "plan_checks" would never run',
     explanation:
-      '"hlb plan" changes nothing, so your own checks run in check mode and cannot leave it. hlb cannot know what a command does, and does not run it there. Use a module that reads, or one that would make the change, and test its result with "is changed".',
+      'Your own checks run in check mode, which skips commands, because hlb cannot know what they change. A command that only reads needs "check_mode: false". It then runs in every "hlb plan".',
   },
   'cluster/exposed-secret': {
     title: 'A setting has a secret that others can read in the cluster',

@@ -25,16 +25,17 @@ export const upgrade: Planner = (situation) => {
 
 /** Restarts the components of Kubernetes with other programs. etcd and kubelet stay, and no node is drained. */
 export const reversibleUpgrade: Planner = (situation) => {
-  const { cluster, controlPlanes, survey, flags } = situation;
+  const { cluster, named, survey, flags } = situation;
   const wanted = cluster.kubernetes_version;
   // No other API server may stop while one is unavailable, so an undo begins with that one.
   const isReady = ({ name }: NodeModel): number => Number(survey.ready.includes(name));
-  const nodes = controlPlanes.toSorted((one, other) => isReady(one) - isReady(other));
-  return planUpgrade({ ...situation, nodes }, flags.has('undo') ? 'undo' : 'reversible', (_node, { versions }) => {
-    if (!versions.answered) return { findings: [noAnswer(versions.reason)] };
-    const pods = Object.values(versions.value.pods ?? {});
+  const nodes = named.filter((node) => node.is_control_plane).toSorted((one, other) => isReady(one) - isReady(other));
+  return planUpgrade({ ...situation, nodes }, flags.has('undo') ? 'undo' : 'reversible', (node, { versions }) => {
+    const pending = pendingUpgrade(wanted, node.node_name, versions, survey.api);
+    if (!pending.ok) return { findings: [pending.error] };
+    const pods = Object.values(pending.value.versions.pods ?? {});
     const differs = pods.length === 0 || pods.some((version) => version !== wanted);
-    return { due: differs || versions.value.kubeadm !== wanted, stops_api: differs };
+    return { due: differs || pending.value.versions.kubeadm !== wanted, stops_api: differs };
   });
 };
 
@@ -54,6 +55,8 @@ function planUpgrade(
   const offered = asksRepository ? read.offeredVersions(contact, minors) : answered([]);
   if (!offered.answered) return { ...emptyPlan, findings: onHost(contact.name, [noAnswer(offered.reason)]) };
   const route = routeOf(situation, direction, offered.value);
+  // The machines come first, because the time of other questions would count as an offset of their clocks.
+  const machines = machineFindings(situation, 'upgrade');
   const stored = read.storedSettings(contact, 'upgrade');
 
   const plan = planRollout(situation, {
@@ -62,7 +65,7 @@ function planUpgrade(
     findings: [
       ...onCluster([...route.obstacles, ...backupObstacles(situation)]),
       ...(stored.answered ? stored.value.obstacles : onHost(contact.name, [noAnswer(stored.reason)])),
-      ...machineFindings(situation, 'upgrade'),
+      ...machines,
     ],
     workOn: (node, state) => {
       if (!state.joined) return { findings: [notJoined] };

@@ -34,8 +34,12 @@ function queriesOf(p: Params) {
 
 function decide(p: Params, seen: Seen) {
   if (p.operation === 'reboot') return ok({ due: needsReboot(seen) });
-  if (p.operation === 'upgrade')
-    return pendingUpgrade(p.cluster.kubernetes_version, p.node.node_name, versionsOf(seen), p.api);
+  if (p.operation === 'upgrade') {
+    const pending = pendingUpgrade(p.cluster.kubernetes_version, p.node.node_name, versionsOf(seen), p.api);
+    if (!pending.ok) return pending;
+    const { versions: _, ...decision } = pending.value;
+    return ok(decision);
+  }
   const state = { components: componentsOf(seen), api_ready: seen(readyQuery(p)).status === 200 };
   const names = pendingRestarts(state, p.all);
   return names.ok ? ok({ due: names.value.length > 0, components: [...names.value] }) : names;

@@ -3,7 +3,7 @@ import type { Context, Seen } from '../../../modules/contract/define.ts';
 import type { Inputs } from '../../../modules/contract/need.ts';
 import { bool, required, withDefault } from '../../../modules/contract/params.ts';
 import { plan, refuse } from '../../../modules/contract/plan.ts';
-import { allowancesOf, withAllowances } from '../../model/allowances.ts';
+import { allowancesOf } from '../../model/allowances.ts';
 import { findingTexts, refusalText } from '../../model/finding-text.ts';
 import { apiParam, clusterParam, computed } from '../../model/params.ts';
 import { ClusterModel, NodeModel } from '../../model/settings/model.ts';
@@ -11,6 +11,7 @@ import { defineStep } from '../../model/step.ts';
 import { Announced } from '../../workloads/state.ts';
 import { judgeDisruption, questionsFor } from '../disruption.ts';
 import { disruptionReading } from '../host/disruption.ts';
+import { withAcceptedRisks } from '../plan.ts';
 
 const params = z.strictObject({
   nodes: required(computed(z.array(NodeModel)), 'The `hlb_node` of each host of the rollout'),
@@ -35,7 +36,7 @@ const readingOf = (p: Params) => disruptionReading(p.cluster, questionsFor(rollo
 function judge(p: Params, seen: Seen, inputs: Inputs, context: Context) {
   const facts = readingOf(p).read(seen, inputs, context);
   const judged = judgeDisruption({ ...p, ...rolloutOf(p), ...facts, hasBegun: p.begun, afterwards: 'returns' });
-  return { ...judged, findings: withAllowances(judged.obstacles, allowancesOf(p.cluster, p.nodes)) };
+  return withAcceptedRisks({ ...judged, findings: judged.obstacles }, allowancesOf(p.cluster, p.nodes));
 }
 
 /** For operations without a planner, whose tasks choose the hosts. Run it once, on a control plane. */

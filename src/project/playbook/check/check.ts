@@ -20,7 +20,7 @@ import { checkBehindEnds, checkNever, isEnd, isRefusal } from './never-runs.ts';
 import { isCaught, loadingAt, refuseMistakesOnCluster, reportFound } from './only-if.ts';
 import { checkInternalVariables, checkOperationInputs } from './operation-inputs.ts';
 import { failsAllHosts, reachOf } from './reach.ts';
-import { readPlanChecks, refuseChangingChecks } from './plan-checks.ts';
+import { readPlanChecks, refuseSkippedCommands } from './plan-checks.ts';
 import { checkPlaySettings } from './play-settings.ts';
 import { checkRoleArguments } from './role-arguments.ts';
 import { anything, type Sources, templateNames } from './sources.ts';
@@ -69,7 +69,7 @@ function checkPlanChecks({ options, report }: Loading, file: string, hosts: read
   if (play !== undefined) {
     const tools = createTools(loading);
     checkPlay(createWorld(loading), tools, play);
-    refuseChangingChecks(loading, play, tools.expander);
+    refuseSkippedCommands(loading, play, tools.expander);
   }
   report.add(loading.report.all());
 }

@@ -17,21 +17,15 @@ export function readPlanChecks(loading: Loading, file: string, hosts: readonly s
 
 const commands = new Set(['command', 'shell', 'raw', 'script']);
 
-/** Refuses the tasks that could change a host. Check mode would skip a command, and its check would then report nothing. */
-export function refuseChangingChecks({ report }: Loading, play: Play, expander: Expander): void {
-  const entries = [...play.sections.flatMap((section) => section.entries), ...play.handlers];
-  const help = 'Read the state with a module, such as stat, slurp, uri, service_facts or k8s_info';
-  for (const { module, keywords, at } of tasksBelow(entries, expander)) {
-    const { checkMode } = keywords;
-    const expected = 'Expected only tasks that cannot change a host in "plan_checks"';
-    if (commands.has(module.name))
-      report.error('cluster/changing-check', at, `${expected}, found "${module.name}"`, help);
-    else if (checkMode !== undefined && constantOf(checkMode) !== true)
+/** Refuses the commands that check mode would skip, since their checks would report nothing. */
+export function refuseSkippedCommands({ report }: Loading, play: Play, expander: Expander): void {
+  const entries = play.sections.flatMap((section) => section.entries);
+  for (const { module, keywords, at } of tasksBelow(entries, expander))
+    if (commands.has(module.name) && keywords.checkMode && constantOf(keywords.checkMode) === true)
       report.error(
-        'cluster/changing-check',
-        checkMode.at,
-        `${expected}, found one that leaves check mode`,
-        'Remove "check_mode"',
+        'cluster/skipped-check',
+        at,
+        `Expected "check_mode: false" on this ${module.name} in "plan_checks", because check mode would skip it`,
+        'Add "check_mode: false" and "changed_when: false" if it only reads',
       );
-  }
 }

@@ -32,6 +32,12 @@ export function withOperation(
   const node = checkNames(loading, fieldsOf(item), 'the first item of a playbook', ['operation']).get('operation');
   const own = node && readOperation(loading, node, path);
   if (own === undefined) return plays;
+  if (own.planner !== undefined && plays[0] !== undefined && plays[0].at.source !== item.at.source)
+    loading.report.error(
+      'cluster/bad-value',
+      item.at,
+      'Expected a play of this file first, found an import, which would run before the planner',
+    );
   // An import is a step of this operation, unless that would drop its typed confirmation or its rule for hosts.
   const isStep = ({ operation }: Play): boolean =>
     operation === undefined || (operation.hosts === 'any' && operation.danger !== 'irreversible');
