@@ -38,7 +38,7 @@ const load = (...playbooks: readonly string[]) =>
   loadInput(
     playbooks.map(fixture),
     { inventory: [fixture('hosts.yml')], isCheck: true },
-    { ...createSystem(process, (url) => import(url)), env: {} },
+    { ...createSystem(process), env: {} },
   );
 
 /** Copies the files into a folder that is removed after the test, and runs hlb there. */
@@ -80,6 +80,23 @@ describe('an own operation of hlb 0.1.0', () => {
     expect(plays.flatMap(({ rolling }) => rolling?.guards ?? []).map((guard) => guard.name)).toEqual(
       expect.arrayContaining(guards),
     );
+  });
+
+  // A check accepts any parameter of a role, so it would miss an input that has a new name.
+  it('gives the role only inputs that the role has', async () => {
+    const { playbooks } = await load('operations/all-keys.yml');
+    const roles = playbooks.flatMap(({ plays }) => plays.flatMap(tasksOf)).flatMap(({ role }) => role ?? []);
+    const role = roles.find(({ params }) => params.has('maintenance_operation'));
+    assert(role !== undefined);
+    expect([...role.params.keys()].filter((name) => !role.defaults.has(name))).toEqual([]);
+  });
+
+  // A check does not read the files that the role includes by a variable, so this playbook imports them.
+  it('has no mistake in the task files that it gives to the role', async () => {
+    const imports = ['announce', 'flash', 'restart-containerd'].map((name) => `    - import_tasks: ${name}.yml\n`);
+    const playbook = `${textOf('operations/all-keys.yml')}  tasks:\n${imports.join('')}`;
+    const { at, hlb } = project({ 'operations/site.yml': playbook });
+    expect(await hlb('check', at('operations/site.yml'), '-i', at('hosts.yml'))).toMatch(/^No mistakes/);
   });
 });
 
