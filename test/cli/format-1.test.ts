@@ -83,12 +83,13 @@ describe('an own operation of hlb 0.1.0', () => {
   });
 
   // A check accepts any parameter of a role, so it would miss an input that has a new name.
-  it('gives the role only inputs that the role has', async () => {
+  it('finds all its inputs and maintenance_contact in the role', async () => {
     const { playbooks } = await load('operations/all-keys.yml');
     const roles = playbooks.flatMap(({ plays }) => plays.flatMap(tasksOf)).flatMap(({ role }) => role ?? []);
     const role = roles.find(({ params }) => params.has('maintenance_operation'));
     assert(role !== undefined);
     expect([...role.params.keys()].filter((name) => !role.defaults.has(name))).toEqual([]);
+    expect([...role.vars.keys()]).toContain('maintenance_contact');
   });
 
   // A check does not read the files that the role includes by a variable, so this playbook imports them.
