@@ -1,24 +1,16 @@
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { versionQueries, versionsOf } from '../../../src/cluster/upgrade/host/versions.ts';
-import { answered, notAsked } from '../../../src/cluster/model/snapshot.ts';
+import { answered } from '../../../src/cluster/model/snapshot.ts';
 import { nothingSelected } from '../../../src/cluster/model/machine/offline-selection.ts';
 import { withEtcdPatch } from '../../../src/cluster/releases/etcd-patch.ts';
-import upgradeSteps from '../../../src/cluster/upgrade/steps/upgrade_steps.ts';
 import { defineStep } from '../../../src/cluster/model/step.ts';
 import { runCase } from '../../../src/modules/testing/api.ts';
 import { Case } from '../../../src/modules/testing/case.ts';
 import { fileFact, kubeadmIs, noFile, onNode, printed, recorded } from './kubeadm-config/recorded.ts';
+import { planned, textsOf } from './planners/rig.ts';
 import { debian, judged } from './rules/machine/machines.ts';
-import { hosts, inventory, nodes } from './rules/states.ts';
-
-const texts = z.array(z.string());
-const Route = z.object({
-  obstacles: texts,
-  control_plane_images: texts,
-  worker_images: texts,
-  etcd: z.object({ image: z.string(), hosts: texts, report: texts }),
-});
+import { hosts } from './rules/states.ts';
 
 /** `members` are the versions of etcd on cp1, cp2 and cp3. One version stands for all three. */
 async function route(
@@ -27,20 +19,30 @@ async function route(
   members: string,
   { vars = {}, limit = hosts, direction = 'upgrade' } = {},
 ) {
-  const { cluster, node } = await inventory({ kubernetes_version: to, kubernetes_packages: false, ...vars });
-  const surveyed = ['cp1', 'cp2', 'cp3'].map((name, index) => {
+  const states = ['cp1', 'cp2', 'cp3'].map((name, index) => {
     const etcd = members.split(' ')[index] ?? members;
-    return [name, { state: { versions: answered({ kubeadm: from, kubelet: from, pods: {}, etcd }) } }];
+    const versions = answered({ kubeadm: from, kubelet: from, pods: { 'kube-apiserver': from }, etcd });
+    return [name, { versions }] as const;
   });
-  const kubelets = nodes(Object.fromEntries(hosts.map((name) => [name, { version: from }])));
-  const params = {
-    cluster,
-    direction,
-    nodes: limit.map((name) => node(name)),
-    api: { version: answered(from), nodes: kubelets, etcd: notAsked },
-    control_planes: Object.fromEntries(surveyed),
+  const plan = await planned(direction === 'reversible' ? 'reversible-upgrade' : 'upgrade', {
+    hosts,
+    limit,
+    running: from,
+    vars: { kubernetes_version: to, ...vars },
+    flags: direction === 'finish' ? [direction] : [],
+    states: Object.fromEntries(states),
+  });
+  const imagesOf = (name: string) => plan.visits.find(({ host }) => host === name)?.upgrade?.images ?? [];
+  return {
+    obstacles: textsOf(plan),
+    control_plane_images: imagesOf('cp1'),
+    worker_images: imagesOf('w1'),
+    etcd: {
+      image: plan.work.upgrade?.etcd_image,
+      hosts: plan.visits.flatMap(({ host, upgrade }) => (upgrade?.patches_etcd ? host : [])),
+      report: plan.report.filter((line) => line.includes('etcd gets')),
+    },
   };
-  return Route.parse(runCase(upgradeSteps, Case.parse({ params: JSON.parse(JSON.stringify(params)) })).result);
 }
 
 const ofEtcd = (images: readonly string[]) => images.filter((image) => image.includes('/etcd:'));

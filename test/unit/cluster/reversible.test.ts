@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { targetOf } from '../../../src/cli/verbs/run.ts';
+import { withRemedy } from '../../../src/cluster/model/finding-text.ts';
 import { answered } from '../../../src/cluster/model/snapshot.ts';
 import { directionObstacle, reversibleUpgrade } from '../../../src/cluster/upgrade/reversible.ts';
 import { unemulatedFlags } from '../../../src/cluster/releases/emulation.ts';
@@ -32,13 +33,14 @@ describe('a reversible upgrade', () => {
     ['reversible', 'v1.35.0', undefined, 'to v1.34'],
     ['reversible', 'v1.33.9', undefined, 'A patch release needs none'],
   ] as const)('refuses "%s" to %s', (direction, wanted, state, text) => {
-    expect(directionObstacle({ direction, wanted, stored: open.from, open: state, kubelets: [] })).toContain(text);
+    const found = directionObstacle({ direction, wanted, stored: open.from, open: state, kubelets: [] });
+    expect(found && withRemedy(found)).toContain(text);
   });
 
   it('cannot begin after an interrupted upgrade has passed the point of no return', () => {
     const run = { direction: 'reversible', wanted: open.to, stored: open.from, open: undefined } as const;
     expect(directionObstacle({ ...run, kubelets: [open.from] })).toBeUndefined();
-    expect(directionObstacle({ ...run, kubelets: [open.to, open.from] })).toContain('hlb upgrade v1.34.3');
+    expect(directionObstacle({ ...run, kubelets: [open.to, open.from] })?.advice).toContain('hlb upgrade v1.34.3');
   });
 
   it('is not mistaken for an interrupted return to an earlier patch release', async () => {

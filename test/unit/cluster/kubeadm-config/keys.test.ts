@@ -53,7 +53,7 @@ describe('The file of the encryption keys', () => {
       `$&  - {name: encryption-provider-config, value: ${keysFile}}\n`,
     ] as const;
     const { result } = await onCluster({ version, host, edit }, { state: 'compared', before: 'join' });
-    expect(Object.keys(result)).toEqual(['findings']);
+    expect(Object.keys(result)).toEqual(['findings', 'obstacles']);
   });
 
   it('has a digest for each key, whatever their order', () => {

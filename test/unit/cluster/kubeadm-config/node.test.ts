@@ -216,7 +216,7 @@ describe.each(versions)('A control plane of kubeadm %s', (version) => {
       { state: 'applied', part: 'kube-apiserver' },
     ]) {
       expect((await on(situation, params)).refusal).toContain(
-        'would erase hand edits:\n  kube-apiserver --watch-cache',
+        'would erase hand edits:\n    kube-apiserver --watch-cache',
       );
       expect((await on({ ...situation, erases: true }, params)).refusal).toBeUndefined();
     }

@@ -2,6 +2,8 @@ import { describe, expect, it } from 'vitest';
 import type { Judged } from '../../../../src/cluster/rules/judge.ts';
 import { answered } from '../../../../src/cluster/model/snapshot.ts';
 import { unmetNeed } from '../../../../src/cluster/operations/gate.ts';
+import type { Work } from '../../../../src/cluster/model/finding.ts';
+import { withRemedy } from '../../../../src/cluster/model/finding-text.ts';
 import type { Operation } from '../../../../src/cluster/model/operation.ts';
 import { type Case, everywhere, judged } from './judged.ts';
 import { etcd, fresh, hosts, inventory } from './states.ts';
@@ -21,33 +23,35 @@ const operation: Operation = {
   despite: ['all'],
 };
 
+const verdictOf = (unmet: Work | undefined): string => (unmet ? `${unmet.code}: ${withRemedy(unmet)}` : 'admitted');
+
 /** Its finding hides all others. */
 const restoring = { restoring: { id: 'a', file: 'a.age' } };
 
 it.each<readonly [string, Case, string]>([
   ['a healthy cluster', {}, 'admitted'],
-  ['no cluster', { states: everywhere(fresh) }, 'There is no cluster yet'],
-  ['a rotation of the CA', { states: { cp2: { rotates_ca: true } } }, 'Run rotate-ca.yml first'],
+  ['no cluster', { states: everywhere(fresh) }, 'node/cannot-join: There is no cluster yet'],
+  ['a rotation of the CA', { states: { cp2: { rotates_ca: true } } }, 'Run "hlb rotate ca" first'],
   ['a rotation that only a worker claims', { states: { w1: { rotates_ca: true } } }, 'admitted'],
   [
     'a wrong clock behind a different fault',
     { states: { cp1: restoring, cp2: { clock_offset: 7200 } } },
-    'The clock of cp2',
+    'host/clock: The clock of cp2',
   ],
   [
     'a reinstalled worker behind a different fault',
     { states: { cp1: restoring, w1: fresh('w1') } },
     'node/reinstalled=w1',
   ],
-  ['a host that does not answer', { states: { cp1: 'unreachable' } }, 'cp1 does not answer'],
+  ['a host that does not answer', { states: { cp1: 'unreachable' } }, 'host/unreachable: cp1 does not answer'],
 ])('the gate judges a join with %s', async (_, one, verdict) => {
   const { cluster, node } = await inventory();
   const unmet = unmetNeed({ operation, hosts: undefined }, cluster, hosts.map(node), await judged(one));
-  expect(unmet ?? 'admitted').toContain(verdict);
+  expect(verdictOf(unmet)).toContain(verdict);
 });
 
 it.each([
-  ['is healthy', [], 'cp1 is not dead'],
+  ['is healthy', [], 'node/not-lost: cp1 is not dead'],
   ['is down', [1], 'admitted'],
 ])('the gate judges the removal of a lost control plane whose etcd member %s', async (_, down, verdict) => {
   const vars = { allow: ['host/lost=cp1'] };
@@ -57,7 +61,7 @@ it.each([
     operation: { ...operation, joins: undefined, removes: 'control_plane' },
     hosts: undefined,
   } as const;
-  expect(unmetNeed(request, cluster, hosts.map(node), survey) ?? 'admitted').toContain(verdict);
+  expect(verdictOf(unmetNeed(request, cluster, hosts.map(node), survey))).toContain(verdict);
 });
 
 describe('a host that was removed', () => {
@@ -88,6 +92,6 @@ describe('a host that was removed', () => {
   ] as const)('such as %s is judged in a join of %s that allows %j', async (host, joins, allow, verdict) => {
     const { cluster, node } = await inventory({ allow });
     const request = { operation: { ...operation, joins }, hosts: undefined };
-    expect(unmetNeed(request, cluster, hosts.map(node), await left(host, allow)) ?? 'admitted').toContain(verdict);
+    expect(verdictOf(unmetNeed(request, cluster, hosts.map(node), await left(host, allow)))).toContain(verdict);
   });
 });

@@ -1,20 +1,19 @@
 import { describe, expect, it } from 'vitest';
 import { obstaclesTo, type Step, type StepView, steps } from '../../../../src/cluster/operations/obstacles.ts';
-import { decideOperation } from '../../../../src/cluster/operations/pending.ts';
-import { answered, type ClusterState, unanswered } from '../../../../src/cluster/model/snapshot.ts';
+import { pendingUpgrade } from '../../../../src/cluster/operations/pending.ts';
+import { kubeadmObstacles } from '../../../../src/cluster/upgrade/obstacles.ts';
+import { withRemedy } from '../../../../src/cluster/model/finding-text.ts';
+import { answered, type ClusterState, type NodeState, unanswered } from '../../../../src/cluster/model/snapshot.ts';
+import { saying } from '../saying.ts';
 import { api, certificates, etcd, healthy, inventory, nodes } from './states.ts';
 
 type Changes = Partial<Omit<StepView, 'api'>> & {
   readonly host?: string;
-  readonly wanted?: string;
   readonly api?: Partial<ClusterState>;
 };
 
-async function before(
-  step: Step,
-  { host = 'cp1', wanted = 'v1.34.9', ...changes }: Changes = {},
-): Promise<readonly string[]> {
-  const { cluster, node } = await inventory({ kubernetes_version: wanted });
+async function before(step: Step, { host = 'cp1', ...changes }: Changes = {}): Promise<readonly string[]> {
+  const { cluster, node } = await inventory();
   const usual = {
     ...healthy(host),
     cluster,
@@ -26,7 +25,13 @@ async function before(
   return obstaclesTo(step, { ...usual, ...changes, api: { ...api, ...changes.api } });
 }
 
-const saying = (...texts: readonly string[]): unknown => texts.map((text) => expect.stringContaining(text));
+type Upgrade = Partial<NodeState> & { readonly wanted?: string; readonly api?: Partial<ClusterState> };
+
+function beforeUpgrade({ wanted = 'v1.34.9', api: more, ...state }: Upgrade = {}): readonly string[] {
+  const controlPlane = { name: 'cp1', node_name: 'cp1', state: { ...healthy('cp1'), ...state } };
+  return kubeadmObstacles(wanted, controlPlane, { ...api, ...more }).map(withRemedy);
+}
+
 const expired = certificates(300, { ca: -1 });
 
 describe('what forbids', () => {
@@ -47,7 +52,7 @@ describe('what forbids', () => {
     expect(await before('maintenance', { api: { etcd: unanswered('silent') } })).toEqual(['silent']);
   });
 
-  it.each<readonly [string, Changes, string]>([
+  it.each<readonly [string, Upgrade, string]>([
     ['a skipped minor version', { wanted: 'v1.36.0' }, 'v1.35 comes before v1.36.0'],
     ['an older version', { wanted: 'v1.33.1' }, 'no way back to v1.33.1'],
     ['a suffix', { wanted: 'v1.35.1-rc.1' }, 'expected a version such as'],
@@ -55,16 +60,18 @@ describe('what forbids', () => {
     ['its own member of etcd', { api: { etcd: etcd([1, 2, 3], [1]) } }, 'the etcd member cp1 does not vote'],
     ['a node that is not ready', { api: { nodes: nodes({ cp1: { ready: false } }) } }, 'cp1 is not ready'],
     ['an expired CA', { certificates: expired }, 'has expired: ca'],
-  ])('an upgrade is %s', async (_, changes, text) => {
-    expect(await before('upgrade', { wanted: 'v1.35.1', ...changes })).toEqual(saying(text));
+  ])('an upgrade is %s', (_, changes, text) => {
+    expect(beforeUpgrade({ wanted: 'v1.35.1', ...changes })).toEqual(saying(text));
   });
 
-  it('an upgrade is nothing on a node that has it already', async () => {
-    expect(await before('upgrade', { certificates: expired, api: { etcd: etcd([1, 2, 3], [3]) } })).toEqual([]);
+  it('an upgrade is nothing in a healthy cluster, nor on a node that has it already', () => {
+    expect(beforeUpgrade()).toEqual([]);
+    expect(beforeUpgrade({ wanted: 'v1.35.1' })).toEqual([]);
+    expect(beforeUpgrade({ certificates: expired, api: { etcd: etcd([1, 2, 3], [3]) } })).toEqual([]);
   });
 
-  it('a return to an earlier patch release is the missing consent', async () => {
-    expect(await before('upgrade', { wanted: 'v1.34.1' })).toEqual(saying('--allow upgrade/downgrade'));
+  it('a return to an earlier patch release is the missing consent', () => {
+    expect(beforeUpgrade({ wanted: 'v1.34.1' })).toEqual(saying('--allow upgrade/downgrade'));
   });
 
   it('a join is a member that is down, unless it is the former one of the host that joins', async () => {
@@ -83,24 +90,20 @@ describe('what forbids', () => {
   });
 });
 
-it('a Node that is not ready does not block the undo of the upgrade that has broken it', async () => {
+it('a Node that is not ready does not block the undo of the upgrade that has broken it', () => {
   const pods = { 'kube-apiserver': 'v1.35.1' };
   const versions = answered({ kubeadm: 'v1.35.1', kubelet: 'v1.34.9', pods, emulated: '1.34' });
   const unready = { nodes: nodes({ cp1: { ready: false } }) };
-  expect(await before('upgrade', { versions, api: unready })).toEqual([]);
-  expect(await before('upgrade', { versions, api: unready, wanted: 'v1.35.1' })).toEqual(saying('is not ready'));
+  expect(beforeUpgrade({ versions, api: unready })).toEqual([]);
+  expect(beforeUpgrade({ versions, api: unready, wanted: 'v1.35.1' })).toEqual(saying('is not ready'));
 });
 
-it('a rollback never returns to a kubelet that is newer than the API server of its host', async () => {
-  const { cluster, node } = await inventory({ kubernetes_version: 'v1.35.1' });
-  const ahead = { ...api, nodes: nodes({ cp1: { version: 'v1.35.1' } }) };
-  const view = { cluster, node: node('cp1'), state: healthy('cp1'), api: ahead, all: false };
-  expect(decideOperation('upgrade', view)).toMatchObject({ value: { kubelet_version: 'v1.34.9' } });
-});
-
-it('a rollback of a downgrade returns kubelet to the version of the API server of its host', async () => {
-  const { cluster, node } = await inventory({ kubernetes_version: 'v1.34.0' });
-  const behind = { ...api, nodes: nodes({ cp1: { version: 'v1.34.0' } }) };
-  const view = { cluster, node: node('cp1'), state: healthy('cp1'), api: behind, all: false };
-  expect(decideOperation('upgrade', view)).toMatchObject({ value: { kubelet_version: 'v1.34.9' } });
+it.each([
+  ['never returns to a kubelet that is newer than the API server of its host', 'v1.35.1'],
+  ['of a downgrade returns kubelet to the version of the API server of its host', 'v1.34.0'],
+])('a rollback %s', (_, wanted) => {
+  const replaced = { ...api, nodes: nodes({ cp1: { version: wanted } }) };
+  expect(pendingUpgrade(wanted, 'cp1', healthy('cp1').versions, replaced)).toMatchObject({
+    value: { kubelet_version: 'v1.34.9' },
+  });
 });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { decideOperation, type NodeOperation } from '../../../../src/cluster/operations/pending.ts';
+import { pendingRestarts, pendingUpgrade } from '../../../../src/cluster/operations/pending.ts';
 import { inOrderOfWork } from '../../../../src/cluster/rules/order.ts';
 import {
   answered,
@@ -8,8 +8,9 @@ import {
   unanswered,
   unaskedCluster,
 } from '../../../../src/cluster/model/snapshot.ts';
+import { planned } from '../planners/rig.ts';
 import { down, everywhere, found, judged, starting } from './judged.ts';
-import { api, certificates, components, etcd, fresh, healthy, hosts, inventory, nodes, versions } from './states.ts';
+import { api, certificates, components, etcd, fresh, healthy, hosts, nodes, versions } from './states.ts';
 
 const external = { vars: { lb_placement: 'external' }, groups: 'balancers: {hosts: {lb: {ansible_host: 192.0.2.99}}}' };
 
@@ -231,30 +232,20 @@ describe('what is due', () => {
 });
 
 describe('hlb plan and the playbook of an operation', () => {
-  const playbooks: Readonly<Record<NodeOperation, string>> = {
-    renew_certificates: 'renew-certificates.yml',
+  const playbooks = {
+    renew: 'renew-certificates.yml',
     restart: 'restart-control-plane.yml',
     upgrade: 'upgrade.yml',
     reboot: 'reboot-nodes.yml',
   };
-  const decided = async (operation: NodeOperation, host: string, state: Partial<NodeState>, more = {}, all = false) => {
-    const { cluster, node } = await inventory();
-    const view = { cluster, node: node(host), state: { ...healthy(host), ...state }, api: { ...api, ...more }, all };
-    return decideOperation(operation, view);
-  };
+  const upgradeOf = (host: string, state: Partial<NodeState>, more: Partial<ClusterState> = {}) =>
+    pendingUpgrade('v1.34.9', host, { ...healthy(host), ...state }.versions, { ...api, ...more });
   const renewed = { components: components({ files: [{ path: '/apiserver.crt', changed_at: 2000 }] }) };
 
-  it.each<readonly [string, NodeOperation, string, Partial<NodeState>, Partial<ClusterState>, boolean]>([
-    ['91 days are left', 'renew_certificates', 'cp1', { certificates: certificates(91) }, {}, false],
-    ['90 days are left', 'renew_certificates', 'cp1', { certificates: certificates(90) }, {}, true],
-    [
-      'the CA is external',
-      'renew_certificates',
-      'cp1',
-      { certificates: certificates(9, { renewable: false }) },
-      {},
-      false,
-    ],
+  it.each<readonly [string, keyof typeof playbooks, string, Partial<NodeState>, Partial<ClusterState>, boolean]>([
+    ['91 days are left', 'renew', 'cp1', { certificates: certificates(91) }, {}, false],
+    ['90 days are left', 'renew', 'cp1', { certificates: certificates(90) }, {}, true],
+    ['the CA is external', 'renew', 'cp1', { certificates: certificates(9, { renewable: false }) }, {}, false],
     ['all started after their certificates', 'restart', 'cp1', {}, {}, false],
     ['a certificate changed at the start', 'restart', 'cp1', renewed, {}, true],
     ['no container runs', 'restart', 'cp1', { components: components({ started_at: null }) }, {}, true],
@@ -271,50 +262,42 @@ describe('hlb plan and the playbook of an operation', () => {
   ])('agree where %s (%s)', async (_, operation, host, state, more, due) => {
     const { findings } = await judged({ states: { [host]: state }, api: more });
     expect(findings.some((one) => one.host === host && one.playbook === playbooks[operation])).toBe(due);
-    expect(await decided(operation, host, state, more)).toMatchObject({ ok: true, value: { due } });
+    const { visits } = await planned(operation, { hosts, states: { [host]: state }, api: more });
+    expect(visits.some((one) => one.host === host && one.due)).toBe(due);
   });
 
   it('leave the restart to a renewal, which also finishes an interrupted one', async () => {
     expect(await found({ states: { cp1: { ...renewed, certificates: certificates(5) } } })).toEqual([
       starting('due cp1 renew-certificates.yml'),
     ]);
-    expect(await decided('renew_certificates', 'cp1', renewed)).toMatchObject({
-      value: {
-        due: true,
-        components: ['kube-apiserver'],
-      },
-    });
+    expect((await planned('renew', { states: { cp1: renewed } })).visits).toMatchObject([{ host: 'cp1', due: true }]);
+    expect(pendingRestarts({ ...healthy('cp1'), ...renewed }, false)).toMatchObject({ value: ['kube-apiserver'] });
   });
 
   it('differ if the operator asks for all', async () => {
-    expect(await decided('reboot', 'w1', {}, {}, true)).toMatchObject({ value: { due: true } });
-    expect(await decided('restart', 'cp1', {}, {}, true)).toMatchObject({
-      value: {
-        due: true,
-        components: ['etcd', 'kube-apiserver'],
-      },
-    });
+    const { visits } = await planned('reboot', { limit: ['w1'], flags: ['reboot_all'] });
+    expect(visits).toMatchObject([{ host: 'w1', due: true }]);
+    expect(pendingRestarts(healthy('cp1'), true)).toMatchObject({ value: ['etcd', 'kube-apiserver'] });
   });
 
-  it('upgrade the configuration of the cluster with the first control plane only', async () => {
+  it('upgrade the configuration of the cluster with the first control plane only', () => {
     const old = { versions: versions('v1.33.4', 'v1.33.4') };
     const running = nodes({ cp1: { version: 'v1.33.4' } });
-    expect(await decided('upgrade', 'cp1', old, { version: answered('v1.33.4'), nodes: running })).toMatchObject({
+    expect(upgradeOf('cp1', old, { version: answered('v1.33.4'), nodes: running })).toMatchObject({
       value: { command: 'apply' },
     });
-    expect(await decided('upgrade', 'cp1', old)).toMatchObject({
+    expect(upgradeOf('cp1', old)).toMatchObject({
       value: { command: 'node' },
     });
   });
 
-  it('decide nothing without the facts', async () => {
-    expect(await decided('upgrade', 'w1', {}, { nodes: unanswered('timed out') })).toEqual({
-      ok: false,
-      error: 'timed out',
+  it('decide nothing without the facts', () => {
+    expect(upgradeOf('w1', {}, { nodes: unanswered('timed out') })).toMatchObject({
+      error: { code: 'host/unreadable', reason: 'timed out' },
     });
-    expect(await decided('upgrade', 'w1', {}, { nodes: nodes({ w1: null }) })).toMatchObject({ ok: false });
-    expect(await decided('restart', 'cp1', { components: components({ manifest: 'absent' }) })).toMatchObject({
-      ok: false,
+    expect(upgradeOf('w1', {}, { nodes: nodes({ w1: null }) })).toMatchObject({ error: { code: 'node/deleted' } });
+    expect(pendingRestarts({ api_ready: true, components: components({ manifest: 'absent' }) }, false)).toMatchObject({
+      error: { code: 'manifest/invalid' },
     });
   });
 });

@@ -2,31 +2,13 @@ import { describe, expect, it } from 'vitest';
 import { compare, type Target } from '../../../../src/cluster/kubeadm-config/comparison.ts';
 import { fieldsOf } from '../../../../src/cluster/kubeadm-config/fields.ts';
 import { compareNode } from '../../../../src/cluster/kubeadm-config/node.ts';
-import { type Compared, settingsObstacles, settingsWork } from '../../../../src/cluster/kubeadm-config/rules.ts';
-import type { Json } from '../../../../src/core/value.ts';
+import { settingsObstacles, settingsWork } from '../../../../src/cluster/kubeadm-config/rules.ts';
+import { withRemedy } from '../../../../src/cluster/model/finding-text.ts';
+import { edit, field, node, type Value } from './compared.ts';
 
-type Value = Json | undefined;
+const obstaclesBefore = (...given: Parameters<typeof settingsObstacles>) => settingsObstacles(...given).map(withRemedy);
 
-/** Compares one field. Without a fourth value, hlb has applied the live one. */
-function field(target: Target, path: string, live: Value, wanted: Value, ...applied: readonly Value[]) {
-  const only = (value: Value) => fieldsOf(value === undefined ? [] : [[path.split(' '), value]]);
-  return compare(target, {
-    live: only(live),
-    wanted: only(wanted),
-    applied: only(applied.length === 0 ? live : applied[0]),
-  });
-}
-
-const node = (comparisons: Compared['comparisons'], more: Partial<Compared> = {}): Compared => ({
-  of: 'control plane',
-  comparisons,
-  places: {},
-  versions: { kubeadm: 'v1.33.4', running: 'v1.33.4', wanted: 'v1.33.4' },
-  isBetweenVersions: false,
-  ...more,
-});
 const change = field('kubelet', 'field maxPods', 110, 200);
-const edit = field('etcd', 'flag snapshot-count', '5', '10000', '10000');
 const beforeUpgrade = { versions: { kubeadm: 'v1.33.4', running: 'v1.33.4', wanted: 'v1.34.3' } };
 const inUpgrade = { versions: { kubeadm: 'v1.34.3', running: 'v1.33.4', wanted: 'v1.34.3' }, isBetweenVersions: true };
 
@@ -49,7 +31,7 @@ describe('A change that a running cluster cannot take', () => {
     const compared = node([field(target, path, live, wanted), change]);
     expect(settingsWork(compared)).toEqual([{ kind: 'refused', reason: expect.stringContaining(why) }]);
     for (const before of ['configure', 'upgrade', 'join'] as const)
-      expect(settingsObstacles(before, compared, true)).toEqual([expect.stringContaining(why)]);
+      expect(obstaclesBefore(before, compared, true)).toEqual([expect.stringContaining(why)]);
   });
 
   it.each([
@@ -60,13 +42,13 @@ describe('A change that a running cluster cannot take', () => {
     ['etcd', 'flag force-new-cluster', 'true', undefined],
     ['etcd', 'volume etcd-data', { hostPath: '/a', pathType: '' }, { hostPath: '/a', pathType: 'Directory' }],
   ] as [Target, string, Value, Value][])('is not %s %s from %j to %j', (target, path, live, wanted) => {
-    expect(settingsObstacles('configure', node([field(target, path, live, wanted)]), false)).toEqual([]);
+    expect(obstaclesBefore('configure', node([field(target, path, live, wanted)]), false)).toEqual([]);
   });
 
   it('is the removal of a file that a flag still names, since the component would fail at its next start', () => {
     const removed = field('files', 'file /pki/sso.crt', '1', undefined);
     const obstacles = (live: Value, wanted: Value, applied: Value) =>
-      settingsObstacles('configure', node([field('kube-apiserver', 'flag ca', live, wanted, applied), removed]), false);
+      obstaclesBefore('configure', node([field('kube-apiserver', 'flag ca', live, wanted, applied), removed]), false);
     const refusal = [expect.stringContaining('kube-apiserver --ca still names it')];
     expect(obstacles('/pki/sso.crt', '/pki/sso.crt', '/pki/sso.crt')).toEqual(refusal);
     expect(obstacles('/a,/pki/sso.crt', undefined, undefined)).toEqual(refusal);
@@ -80,15 +62,15 @@ describe('A change that a running cluster cannot take', () => {
         [['volume', 'keys'], { hostPath, mountPath: '/keys' }],
       ]);
     const moved = compare('kube-apiserver', { live: from('/new'), wanted: from('/old'), applied: from('/old') });
-    expect(settingsObstacles('configure', node([moved]), true)).toEqual([
+    expect(obstaclesBefore('configure', node([moved]), true)).toEqual([
       expect.stringContaining('from /new/a, and would get /old/a'),
     ]);
   });
 
   it('is also the erasure of a hand edit of such a field', () => {
     const compared = node([field('kube-apiserver', 'flag encryption-provider-config', '/a', undefined, undefined)]);
-    expect(settingsObstacles('configure', compared, false)).toEqual([]);
-    expect(settingsObstacles('configure', compared, true)).toEqual([expect.stringContaining('This change is refused')]);
+    expect(obstaclesBefore('configure', compared, false)).toEqual([]);
+    expect(obstaclesBefore('configure', compared, true)).toEqual([expect.stringContaining('This change is refused')]);
   });
 });
 
@@ -101,24 +83,24 @@ it("A field of kubelet that is set to kubelet's default is listed as not set bef
 
 describe('An upgrade', () => {
   it('waits for changes that are not applied', () => {
-    expect(settingsObstacles('upgrade', node([change], beforeUpgrade), false)).toEqual([
-      expect.stringContaining('not applied:\n  kubelet maxPods: 110 -> 200\nRun configure.yml first'),
+    expect(obstaclesBefore('upgrade', node([change], beforeUpgrade), false)).toEqual([
+      expect.stringContaining('not applied:\n    kubelet maxPods: 110 -> 200\n  Run configure.yml first'),
     ]);
   });
 
   it('does not wait until profiling is off', () => {
     const offer = field('kube-scheduler', 'flag profiling', undefined, 'false');
-    expect(settingsObstacles('upgrade', node([offer], beforeUpgrade), false)).toEqual([]);
+    expect(obstaclesBefore('upgrade', node([offer], beforeUpgrade), false)).toEqual([]);
   });
 
   it('that has begun can end, and hlb plan does not take its differences for changes', () => {
-    expect(settingsObstacles('upgrade', node([change], inUpgrade), false)).toEqual([]);
+    expect(obstaclesBefore('upgrade', node([change], inUpgrade), false)).toEqual([]);
     expect(settingsWork(node([change], inUpgrade))).toEqual([]);
   });
 
   it('that has begun does not remove the encryption, even if the operator gives up hand edits', () => {
     const byHand = field('kube-apiserver', 'flag encryption-provider-config', '/a', undefined, undefined);
-    expect(settingsObstacles('upgrade', node([byHand], inUpgrade), true)).toEqual([
+    expect(obstaclesBefore('upgrade', node([byHand], inUpgrade), true)).toEqual([
       expect.stringContaining('This change is refused'),
     ]);
   });
@@ -129,20 +111,20 @@ describe('An upgrade', () => {
   ])('that has begun does not erase a hand edit that only the inventory has got (%s)', (isBetweenVersions, advice) => {
     const flag = field('kubeadm-config', 'field apiServer extraArgs encryption-provider-config', undefined, '/a');
     const compared = node([flag], { ...inUpgrade, of: 'cluster', isBetweenVersions });
-    expect(settingsObstacles('upgrade', compared, false)).toEqual([expect.stringContaining(advice)]);
+    expect(obstaclesBefore('upgrade', compared, false)).toEqual([expect.stringContaining(advice)]);
   });
 
   it.each([beforeUpgrade, inUpgrade])('erases a hand edit only if the operator gives it up (%#)', (more) => {
-    expect(settingsObstacles('upgrade', node([edit], more), false)).toEqual([
+    expect(obstaclesBefore('upgrade', node([edit], more), false)).toEqual([
       expect.stringContaining('etcd --snapshot-count was set to 5 by hand instead of 10000'),
     ]);
-    expect(settingsObstacles('upgrade', node([edit], more), true)).toEqual([]);
+    expect(obstaclesBefore('upgrade', node([edit], more), true)).toEqual([]);
   });
 });
 
 describe('The settings of a node', () => {
   it('do not stop a join if they are due or edited', () => {
-    expect(settingsObstacles('join', node([change, edit]), false)).toEqual([]);
+    expect(obstaclesBefore('join', node([change, edit]), false)).toEqual([]);
   });
 
   it('cannot be applied with a kubeadm that nobody asked for, and hlb plan says so', () => {

@@ -116,21 +116,24 @@ export function etcd(numbers: readonly number[], down: readonly number[] = []): 
   return answered({ members, voting: numbers.length, healthy: numbers.length - down.length });
 }
 
-/** The Nodes of all hosts; null deletes one. */
-export function nodes(changes: Readonly<Record<string, Partial<KubeNode> | null>> = {}): ClusterState['nodes'] {
-  const usual: KubeNode = {
+export function kubeNodeOf(name: string, changes: Partial<KubeNode> | null = {}): KubeNode {
+  const taint = { key: 'node-role.kubernetes.io/control-plane', value: '', effect: 'NoSchedule' };
+  return {
     ready: true,
     version,
     addresses: [],
     cordoned_by_hlb: false,
     labels: {},
     annotations: {},
-    taints: [],
+    taints: name.startsWith('cp') ? [taint] : [],
+    ...changes,
   };
-  const taints = [{ key: 'node-role.kubernetes.io/control-plane', value: '', effect: 'NoSchedule' }];
-  const of = (name: string): KubeNode => ({ ...usual, ...(name.startsWith('cp') ? { taints } : {}), ...changes[name] });
+}
+
+/** The Nodes of all hosts; null deletes one. */
+export function nodes(changes: Readonly<Record<string, Partial<KubeNode> | null>> = {}): ClusterState['nodes'] {
   const kept = hosts.filter((name) => changes[name] !== null);
-  return answered(Object.fromEntries(kept.map((name) => [name, of(name)])));
+  return answered(Object.fromEntries(kept.map((name) => [name, kubeNodeOf(name, changes[name])])));
 }
 
 /** The answer about kubeadm's objects if these, which every cluster needs, are missing. */

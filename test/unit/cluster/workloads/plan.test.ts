@@ -1,8 +1,10 @@
 import { describe, expect, it } from 'vitest';
+import { findingTexts } from '../../../../src/cluster/model/finding-text.ts';
 import type { KubeNode } from '../../../../src/cluster/model/snapshot.ts';
 import { type DrainedNode, type DrainView } from '../../../../src/cluster/workloads/impact.ts';
 import { judgeDrains } from '../../../../src/cluster/workloads/obstacles.ts';
 import { AffinityTerm, type Budget, type Pod, Progress, Spread } from '../../../../src/cluster/workloads/state.ts';
+import { saying } from '../saying.ts';
 import { budget, deployment, drained, idle, pod, web } from './fixtures.ts';
 
 const sick = budget({ allowed: 0, healthy: 1 });
@@ -18,7 +20,7 @@ const kubeNode = (changes: Partial<KubeNode> = {}): KubeNode => ({
 });
 
 function judged(view: Partial<DrainView>, settings: Partial<DrainedNode> = {}) {
-  return judgeDrains({
+  const verdict = judgeDrains({
     ...idle,
     surges: false,
     pods: [pod()],
@@ -27,26 +29,24 @@ function judged(view: Partial<DrainView>, settings: Partial<DrainedNode> = {}) {
     hasBegun: false,
     ...view,
   });
+  return { ...verdict, obstacles: findingTexts(verdict.obstacles) };
 }
-const saying = (...texts: readonly string[]) => texts.map((text) => expect.stringContaining(text));
 
 describe('a drain', () => {
   const pods = [pod(), pod({ name: 'bare', labels: {}, owner: undefined }), pod({ name: 'tmp', hasEmptyDir: true })];
 
   it('is refused with every kind of blocking pod, each with its setting', () => {
     const { obstacles } = judged({ pods, budgets: [sick] });
-    expect(obstacles).toEqual(saying('shop/bare on w1', 'shop/tmp on w1', 'shop/web allows no eviction'));
+    expect(obstacles).toEqual(
+      saying(
+        'w1: A drain deletes pods without a controller for good: shop/bare',
+        'w1: A drain deletes the data of pods with an emptyDir: shop/tmp',
+        'shop/web allows no eviction',
+      ),
+    );
     expect(obstacles).toEqual(
       saying('drain/unmanaged-pods', 'drain/emptydir-data', 'drain/disruption-budget:shop/web'),
     );
-  });
-
-  it('passes with these settings, and announces the losses', () => {
-    const settings = { allow: ['drain/unmanaged-pods', 'drain/emptydir-data', 'drain/disruption-budget:shop/web'] };
-    expect(judged({ pods, budgets: [sick] }, settings)).toMatchObject({
-      obstacles: [],
-      notices: saying('Will move', 'shop/bare', 'shop/tmp'),
-    });
   });
 
   it.each<[string, Partial<Pod>]>([
@@ -59,7 +59,7 @@ describe('a drain', () => {
 
   it('names at most 20 of many pods', () => {
     const many = Array.from({ length: 5000 }, (_, index) => pod({ name: `p${index}`, hasEmptyDir: true }));
-    expect(judged({ pods: many }).obstacles).toEqual(saying('shop/p19 on w1, and 4980 more'));
+    expect(judged({ pods: many }).obstacles).toEqual(saying('shop/p19, and 4980 more'));
   });
 });
 
