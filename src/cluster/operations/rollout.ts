@@ -129,7 +129,8 @@ function planDisruption(
 /** Plans drains that work only through the API, so the nodes themselves need not answer. */
 export function planDrains(situation: Situation, nodes: readonly NodeModel[], afterwards: Afterwards): Plan {
   const visited = nodes.map((node) => ({ node, visit: Visit.parse({ host: node.name, due: true, evicts: true }) }));
-  const hasBegun = situation.named.some(({ name }) => situation.survey.hosts[name]?.out_of_service);
+  // A skipped host counts as out of service because it is down, and not because hlb has drained it.
+  const hasBegun = situation.nodes.some(({ name }) => situation.survey.hosts[name]?.out_of_service);
   return planDisruption(situation, visited, { hasBegun, afterwards });
 }
 
