@@ -41,6 +41,12 @@ describe('a reversible upgrade', () => {
     expect(refusalsOf(await planned('reversible-upgrade', { vars, api }))).toContain(refusal);
   });
 
+  it('needs every control plane, also one that is skipped', async () => {
+    const skipping = { ...vars, allow: ['host/unreachable=cp3'] };
+    const plan = await planned('reversible-upgrade', { vars: skipping, states: { cp3: 'unreachable' } });
+    expect(refusalsOf(plan)).toEqual(['cp3 host/unreachable']);
+  });
+
   it('that is open lets a usual upgrade run only to finish it', async () => {
     expect(refusalsOf(await planned('upgrade', { vars, states: open }))).toEqual(['upgrade/open']);
     const finish = await planned('upgrade', { vars, states: open, flags: ['finish'] });

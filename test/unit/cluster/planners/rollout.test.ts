@@ -25,6 +25,7 @@ describe('before a rollout', () => {
       expect(textsOf(await restarted({ hosts }))).toEqual(saying('--allow api/downtime'));
       const accepted = await restarted({ hosts, vars: { allow: ['api/downtime'] } });
       expect([refusalsOf(accepted), warningsOf(accepted)]).toEqual([[], saying('The API will be down')]);
+      expect(accepted.report).toContainEqual(expect.stringContaining('The API will be down'));
     },
   );
 
