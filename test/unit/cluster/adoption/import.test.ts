@@ -7,6 +7,7 @@ import { namedPaths, withFiles, withKeys } from '../../../../src/cluster/adoptio
 import { erasedByKubeadm, outcomeOf, storedOnly } from '../../../../src/cluster/adoption/outcome.ts';
 import { withAdopted } from '../../../../src/cluster/kubeadm-config/adopted.ts';
 import { components } from '../../../../src/cluster/model/components.ts';
+import { withRemedy } from '../../../../src/cluster/model/finding-text.ts';
 import { compareNode, nodeFields } from '../../../../src/cluster/kubeadm-config/node.ts';
 import { compareStored, type Stored, storedFields } from '../../../../src/cluster/kubeadm-config/stored.ts';
 import { type Compared, settingsObstacles, settingsWork } from '../../../../src/cluster/kubeadm-config/rules.ts';
@@ -293,7 +294,7 @@ describe('An adopted node without a record', () => {
     return {
       untouched: outcome.untouched,
       work: settingsWork(compared).map(({ kind = 'due', reason }) => `${kind}: ${reason}`),
-      obstacles: settingsObstacles('upgrade', compared, false),
+      obstacles: settingsObstacles('upgrade', compared, false).map(withRemedy),
     };
   }
   const offer = 'due: kube-apiserver --shutdown-delay-duration: (not set) -> 10s';
