@@ -103,7 +103,7 @@ describe('the playbooks that change membership', skipFor(reason), () => {
     );
     await cluster.ok('w1', 'systemctl stop ssh');
     await refuses(['w1'], hosts, 'add-control-plane.yml');
-    await refuses(['w1 cannot be reached', 'host/lost=w1'], hosts, 'remove-worker.yml', '--limit', 'w1');
+    await refuses(['w1: it cannot be reached', 'host/lost=w1'], hosts, 'remove-worker.yml', '--limit', 'w1');
     await cluster.ok('w1', 'systemctl start ssh');
     await refuses(
       ['w1 answers, so it is not gone'],

@@ -34,7 +34,7 @@ export const rotateCa: Story = {
     expect(await cluster.ok('cp1', 'cat /etc/kubernetes/pki/hlb-rotation/keep_pods_in')).toMatch(/kept\ntwo more/);
     expect.soft(commandsOf(await planned())).toEqual([`hlb play ${playbook}`]);
     expect.soft((await hlb(['plan'])).stdout).toContain('lowest margin: 2');
-    await refuses('Run rotate-ca.yml first', 'add-worker.yml');
+    await refuses('Run "hlb rotate ca" first', 'add-worker.yml');
     await refuses('Run rotate-ca.yml first', 'etcd-snapshot.yml');
 
     await measured(async () => {

@@ -91,7 +91,8 @@ describe('the packages of a host with dnf', skipFor(reason), () => {
     await addRepository('updates', 'file:///srv/updates');
     await succeeds('host_packages', 'names=linux-firmware');
     offerFirmware('2');
-    await succeeds('package_updates', 'state=installed update_cache=true');
+    await sh('dnf --refresh makecache');
+    await succeeds('package_updates', 'state=installed');
     expect(await versionOf('linux-firmware')).toBe('2');
     expect(await isRebootDue()).toBe(true);
   });

@@ -60,6 +60,8 @@ const blockers = [
   },
 ];
 
+const barePod = 'w1: A drain deletes pods without a controller for good: default/bare';
+
 function withBlockers(): void {
   const name = 'blockers';
   let cluster: Cluster;
@@ -93,8 +95,8 @@ kubectl wait --timeout=100s --for=condition=Available deployment --all && kubect
       ]) {
         const text = await hlbOn(cluster, code, [...words, ...upgrade()]);
         expect(text).toContain('because of these 3 obstacles');
-        expect(text).toContain('without a controller for good: default/bare on w1');
-        expect(text).toMatch(/with an emptyDir: default\/scratch-\S+ on cp1/);
+        expect(text).toContain(barePod);
+        expect(text).toMatch(/cp1: A drain deletes the data of pods with an emptyDir: default\/scratch-/);
         expect(text).toMatch(/default\/strict allows no eviction.* default\/single-\S+ on w1/);
         expect(text).toContain('The API will be down while cp1, its only server, restarts');
         remedies = [...remediesIn(text), '--allow', 'drain/disruption-budget:default/strict'];
@@ -109,7 +111,7 @@ kubectl wait --timeout=100s --for=condition=Available deployment --all && kubect
     const words = ['play', '--yes', 'reboot-nodes.yml', '--limit', 'w1', '-e', 'reboot_all=true'];
     const text = await unchanged(cluster.lab, () => hlbOn(cluster, 3, words));
     expect(text).toContain('because of this obstacle');
-    expect(text).toContain('default/bare on w1');
+    expect(text).toContain(barePod);
   });
 
   it('lists a version without packages and images together with the pods', async () => {
@@ -117,7 +119,7 @@ kubectl wait --timeout=100s --for=condition=Available deployment --all && kubect
     const text = await unchanged(cluster.lab, () => hlbOn(cluster, 3, words));
     expect(text).toMatch(/cp1, w1: Expected kube\w+ 1.34.2 in the repository/);
     expect(text).toContain('w1: containerd cannot get registry.k8s.io/kube-proxy:v1.34.2');
-    expect(text).toContain('default/bare on w1');
+    expect(text).toContain(barePod);
   });
 
   it('gets a short preview once the remedies are typed', async () => {
@@ -126,7 +128,7 @@ kubectl wait --timeout=100s --for=condition=Available deployment --all && kubect
       expect(checked).not.toMatch(/unknown=[1-9]/);
       for (const text of [checked, await hlbOn(cluster, 0, ['plan', ...upgrade(), ...remedies])]) {
         expect(text).toContain('Upgrade from v1.33.4 to v1.34.3');
-        expect(text).toContain('Downtime, as accepted');
+        expect(text).toContain('api/downtime is allowed: The API will be down while cp1');
       }
     });
   });
