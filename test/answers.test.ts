@@ -1,4 +1,3 @@
-import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { type Known, problemOf } from '../src/host/facts.ts';
 import { keyOf } from '../src/host/key.ts';
@@ -11,6 +10,7 @@ import { namedWith, seenIn } from '../src/modules/contract/seen.ts';
 import { builtinModules } from '../src/project/builtin-modules.ts';
 import { runCase } from '../src/modules/testing/api.ts';
 import { readCases } from '../src/modules/testing/read-cases.ts';
+import { casesOf, readings } from './rig/readings.ts';
 
 /**
  * A host that cannot answer is never a host that has nothing: whatever a module asks, a program that fails, hangs or prints
@@ -26,7 +26,7 @@ interface Asked {
 }
 
 function askedBy(module: Module): readonly Asked[] {
-  return readCases(join(import.meta.dirname, 'golden', 'modules', module.name)).flatMap(({ data }) => {
+  return readCases(casesOf(module)).flatMap(({ data }) => {
     const asked: Asked[] = [];
     const spy: Module = {
       ...module,
@@ -94,7 +94,7 @@ function printed(stdout: string, stderr: string) {
  * missing, as with Ansible; and those that the shell answers without a program.
  */
 const others = ['attempt', 'system', 'glob', 'hostname'];
-const all = builtinModules.flatMap(askedBy);
+const all = [...builtinModules, ...readings].flatMap(askedBy);
 const asked = all.filter(({ observation }) => !others.includes(observation.kind));
 
 describe('a host whose programs', () => {

@@ -1,14 +1,12 @@
-params: { state: installed, cluster: {}, node: {} }
+params: { state: installed, cluster: {} }
 rounds: 2
 host:
   - { ask: { kind: file, path: /usr/bin/dnf }, fact: { exists: true } }
   - { ask: { kind: file }, fact: { exists: false } }
-  - { ask: { kind: command, about: reboot }, fact: { stdout: "not-required\n" } }
   - ask: { kind: command, argv: [grep, -RHas, --include=*.conf, --include=*.repo, --include=*.list, --include=*.toml, "", /etc/dnf/dnf.conf, /etc/yum.repos.d, /etc/distro.repos.d, /etc/dnf/plugins/versionlock.list, /etc/dnf/versionlock.toml] }
     fact: { code: 2 }
   - ask: { kind: command, about: packages }
     fact: {"stdout": "Updating Subscription Management repositories.\n|glibc|2.34-168.el9|baseos\n\n|glibc|2.34-231.el9|baseos\n"}
-result: { updates: [glibc], due: true }
 changes:
   - kind: run
     argv:

@@ -1,5 +1,5 @@
 params:
-  hosts: [{ node: { name: cp1, node_name: cp1, is_control_plane: true }, stops_api: true }]
+  node: { name: cp1, node_name: cp1, node_address: 192.0.2.11, is_node: true, is_control_plane: true, retiring: false, skipped: false, runs_balancer: true, balancer_address: 127.0.0.1, api_server: null, other_api_servers: [], places: {} }
   steps: [v1.32.1]
   api: { version: { answered: true, value: v1.31.4 }, nodes: { answered: true, value: {} }, etcd: { answered: false, reason: not asked } }
   cluster: { control_planes: [], api_servers: [{ name: cp1, address: 192.0.2.11, port: 6443 }, { name: cp2, address: 192.0.2.12, port: 6443 }],

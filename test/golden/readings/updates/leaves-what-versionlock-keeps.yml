@@ -1,10 +1,9 @@
 why: dnf would not install those updates, and every run would drain the node for them
-params: { cluster: {}, node: {} }
+params: {}
 rounds: 2
 host:
   - { ask: { kind: file, path: /usr/bin/dnf }, fact: { exists: true } }
   - { ask: { kind: file }, fact: { exists: false } }
-  - { ask: { kind: command, about: reboot }, fact: { stdout: "not-required\n" } }
   - ask: { kind: command, argv: [grep, -RHas, --include=*.conf, --include=*.repo, --include=*.list, --include=*.toml, "", /etc/dnf/dnf.conf, /etc/yum.repos.d, /etc/distro.repos.d, /etc/dnf/plugins/versionlock.list, /etc/dnf/versionlock.toml] }
     fact:
       code: 2
@@ -24,4 +23,4 @@ host:
         |libstdc++|12.1.0-1.el9|baseos
         |glibc|2.34-231.el9|baseos
         |containerd.io|2.2.0-1.el9|docker
-result: { updates: [kernel-tools, glibc] }
+result: { names: [kernel-tools, glibc] }
