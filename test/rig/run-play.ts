@@ -20,7 +20,7 @@ import { createRedactEvent } from '../../src/core/redact-event.ts';
 import { err } from '../../src/core/result.ts';
 import { openFileJournal } from '../../src/engine/journal/file-journal.ts';
 import { createJournalKey } from '../../src/engine/journal/key.ts';
-import { type RunOutcome, run } from '../../src/engine/flow/run.ts';
+import { type Gate, type RunOutcome, run } from '../../src/engine/flow/run.ts';
 import type { RunOptions } from '../../src/engine/options.ts';
 import { builtinGuards } from '../../src/cluster/guards/registry.ts';
 import { loadInventory } from '../../src/project/inventory/load.ts';
@@ -75,7 +75,7 @@ export function localHosts(count: number, dir: string): string {
 }
 
 /** Runs `site.yml` of a folder on local hosts with the real engine, transport and modules. */
-export async function runPlay(dir: string, options: PlayOptions = {}): Promise<PlayRun> {
+export async function runPlay(dir: string, options: PlayOptions = {}, gate?: Gate): Promise<PlayRun> {
   const registry = createRegistry([...builtinModules, ...(options.modules ?? [])]);
   const guards = createGuardRegistry([...builtinGuards, ...(options.guards ?? [])]);
   const execute = promisify(execFile);
@@ -107,7 +107,7 @@ export async function runPlay(dir: string, options: PlayOptions = {}): Promise<P
   const journal = join(dir, 'journal.ndjson');
   const { limit, extra, guards: _, modules: __, ...rest } = options;
   const at = { source: { path: '-e', text: '' }, start: 0, end: 0 };
-  const outcome = await run({
+  const given: RunOptions = {
     runId: 'test',
     playbooks,
     inventory: loaded.inventory,
@@ -168,7 +168,8 @@ export async function runPlay(dir: string, options: PlayOptions = {}): Promise<P
     tags: { only: [], skip: [] },
     verbosity: 0,
     ...rest,
-  });
+  };
+  const outcome = await run(given, gate);
   const names = new Map(
     events.flatMap((event) => (event.type === 'task-start' ? [[event.taskId, event.name] as const] : [])),
   );
