@@ -8,7 +8,7 @@ import { requestDetails, requestsText } from '../api-requests.ts';
 import { counted, inOrder, someNames } from '../counted.ts';
 import { durationText } from '../duration.ts';
 import { createFailures } from '../failures.ts';
-import { batchHeading, failureGroupText } from '../folded-log.ts';
+import { batchHeading, failureGroupText, planLines } from '../folded-log.ts';
 import { outcomeLooks, outcomesByWeight, shownOutcome } from '../outcomes.ts';
 import { changeCounts } from '../recap-text.ts';
 import { createRecap, type Recap } from '../recap.ts';
@@ -74,6 +74,8 @@ export function createPage(): Page {
       else if (event.type === 'run-end') end = event;
       else if (event.type === 'api-requests') requests = event;
       else if (event.type === 'warning') add(preformatted(warningText(event, markStyles)));
+      else if (event.type === 'operation-plan' && event.report.length > 0)
+        add(preformatted(planLines(event, markStyles)));
       else if (event.type === 'batch-start')
         add(html`<h4>${batchHeading(event, plain)}</h4>
 `);

@@ -117,6 +117,14 @@ const samples: Samples = {
   },
   'api-backends': { type: 'api-backends', at: 0, playId: 'play-1', nodes: [{ node: said, live: 3 }] },
   'handler-not-run': { type: 'handler-not-run', at: 0, playId: 'play-1', name: said, hosts: [said], place },
+  'operation-plan': {
+    type: 'operation-plan',
+    at: 0,
+    operation: said,
+    visits: [{ host: said, upgrade: { images: [said] } }],
+    findings: [{ host: said, kind: 'refused', reason: said }],
+    report: [said],
+  },
   warning: { type: 'warning', severity: 'error', at: 0, message: said, place },
   'run-end': {
     type: 'run-end',

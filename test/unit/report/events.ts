@@ -38,6 +38,15 @@ export const runStart = (check = false): Event => ({
   check,
 });
 
+export const operationPlan = (...report: readonly string[]): Event => ({
+  type: 'operation-plan',
+  at: 0,
+  operation: 'reboot-nodes.yml',
+  visits: [{ host: 'w1', evicts: true }],
+  findings: [],
+  report,
+});
+
 export const playStart = (hosts: readonly string[] = ['w1', 'w2']): PlayStart => ({
   type: 'play-start',
   at: Date.UTC(2026, 0, 2, 3, 4, 5),
