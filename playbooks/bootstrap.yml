@@ -83,6 +83,8 @@
       import_role:
         name: offline
         tasks_from: files
+      vars:
+        offline_selection: "{{ preflight_machine.offline }}"
       when: not hlb_node.is_node
 
   roles:

@@ -14,6 +14,8 @@
   import_role:
     name: offline
     tasks_from: files
+  vars:
+    offline_selection: "{{ preflight_machine.offline }}"
 
 - name: Adapt the system
   import_role:
@@ -59,3 +61,5 @@
   import_role:
     name: offline
     tasks_from: images
+  vars:
+    offline_selection: "{{ preflight_machine.offline }}"

@@ -11,3 +11,5 @@
 
     - name: Send what the node lacks
       import_tasks: main.yml
+      vars:
+        offline_selection: "{{ preflight_machine.offline }}"
