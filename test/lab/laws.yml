@@ -144,12 +144,10 @@
   story: renew-certificates
 - machine_findings: {hosts: []}
   law: reads
-- rollout_check: {hosts: []}
+- rollout_check: {nodes: []}
   law: reads
 - workloads: {}
   story: drain-node
-- upgrade_steps: {nodes: []}
-  law: reads
 - upgrade_step: {}
   elsewhere: test/cli/upgrade-step.test.ts
 - node_network: {node_name: w1, node_address: 192.0.2.21}
