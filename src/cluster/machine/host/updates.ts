@@ -19,10 +19,13 @@ export const unlistedUpdates = (reason: string) => ({
   advice: 'Repair it on the host, then run the playbook again',
 });
 
+/** An exit code that neither apt nor dnf uses. */
+const stillLocked = 75;
+
 /** The index is only a cache, and a plan needs a current one, so its update counts as a question. */
 function asQuery({ command: given, env, lockSeconds = 0 }: Run): CommandQuery {
   const line = 'argv' in given ? quoteAll(given.argv) : given.shell;
-  const script = `fail() { echo "$1" >&2; exit "$2"; }\n${afterLocks(`${line} >/dev/null; c=$?`, lockSeconds)}\nexit $c`;
+  const script = `fail() { echo "$1" >&2; exit ${stillLocked}; }\n${afterLocks(`${line} >/dev/null; c=$?`, lockSeconds)}\nexit $c`;
   return command(['sh', '-c', script], { env, answers: 'any', timeoutMs: (lockSeconds + 900) * 1000 });
 }
 
@@ -45,6 +48,14 @@ export function updatesReading(
   /** A repository that fails may be the one with the security updates. */
   function failedRepositories(manager: PackageManager, seen: Seen): readonly Work[] {
     const outcome = seen(refresh(manager));
+    if (outcome.code === stillLocked)
+      return [
+        obstacle(
+          'packages/unavailable',
+          outcome.stderr.trim(),
+          'Wait until that program has ended, then run the command again',
+        ),
+      ];
     const complaint = isStrict && outcome.code === 0 ? '' : manager.complaint(outcome);
     if (outcome.code === 0 && complaint === '') return [];
     const advice = `Repair or disable the repository on the host. To patch without its updates, add "--allow ${code}"`;

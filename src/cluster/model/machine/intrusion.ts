@@ -23,6 +23,7 @@ export function refusedIntrusions(
     .filter(({ name }) => !allows(node, `change:${name}`))
     .map(({ kind, name, action, why }) => ({
       refuses: true,
+      code: `change:${name}`,
       reason: `hlb would ${action} the ${kind} ${name}. ${why}`,
       advice: advised`to allow that, add --allow ${`change:${name}`}`,
     }));
