@@ -24,12 +24,15 @@ export const wholeNode = (due: boolean): NodeWork => ({ due, evicts: due, stops_
  */
 export const noAnswer = (reason: string): Work => obstacle('host/unreadable', reason);
 
+export const noAnswerFrom = ({ name }: NodeModel, { reason }: { readonly reason: string }): Finding[] =>
+  onHost(name, [noAnswer(reason)]);
+
 /** Returns the findings of a reading. */
 export const findingsIn = (answer: Answer<readonly Work[]>): readonly Work[] =>
   answer.answered ? answer.value : [noAnswer(answer.reason)];
 
 export interface Rollout {
-  /** In the order of their batches. */
+  /** In the order of their batches. Keep a node without work among them, so that it can return to service. */
   readonly nodes: readonly NodeModel[];
   /** Called for each node that has answered the survey. */
   readonly workOn: (node: NodeModel, state: NodeState) => NodeWork;
@@ -39,28 +42,35 @@ export interface Rollout {
   readonly steps?: readonly string[];
 }
 
-/** Plans a guarded rollout. Besides the nodes with work, it visits those that an interrupted run has left out of service. */
+const isOutOfService = ({ survey }: Situation, { name }: NodeModel): boolean =>
+  survey.hosts[name]?.out_of_service === true;
+
+/** A rollout also visits a node without work if an interrupted run has left it out of service. */
+export const isVisited = (situation: Situation, node: NodeModel, work: Pick<NodeWork, 'due'>): boolean =>
+  work.due === true || isOutOfService(situation, node);
+
+/** Plans a guarded rollout: the visits of its nodes, and the obstacles of the hosts, the API and the workloads. */
 export function planRollout(situation: Situation, { nodes, workOn, findings = [], steps = [] }: Rollout): Plan {
-  const { survey, read } = situation;
-  const all = nodes.map((node) => {
-    const { state, zone = '', out_of_service: isOut = true } = survey.hosts[node.name] ?? {};
-    const { findings: own = [], ...work } = state === undefined ? {} : workOn(node, state);
-    const visit = Visit.parse({ ...work, host: node.name, zone });
-    const ofKubelet = visit.evicts || visit.restarts_kubelet ? findingsIn(read.kubeletObstacles(node)) : [];
-    return { node, visit, isOut, findings: [...own, ...ofKubelet] };
-  });
-  const visited = all.filter(({ visit, isOut }) => visit.due || isOut);
-  const hasBegun = situation.follows === 'step' || all.some(({ isOut }) => isOut);
+  const planned = nodes.map((node) => planNode(situation, node, workOn));
+  const visited = planned.filter(({ node, visit }) => isVisited(situation, node, visit));
+  const hasBegun = situation.follows === 'step' || nodes.some((node) => isOutOfService(situation, node));
   const plan = planDisruption(situation, visited, { steps, hasBegun });
-  const disrupts = visited.some(
+  const needsBalancers = visited.some(
     ({ node, visit }) => visit.evicts || (node.is_control_plane && (visit.stops_api || visit.stops_etcd)),
   );
-  const found = [
-    ...findings,
-    ...all.flatMap((one) => onHost(one.node.name, [...hostObstacles(situation, one.node, disrupts), ...one.findings])),
-    ...plan.findings,
-  ];
-  return { ...plan, findings: [...leftStopped(situation, nodes, found), ...found] };
+  const ofNodes = planned.flatMap(({ node, found }) =>
+    onHost(node.name, [...hostObstacles(situation, node, needsBalancers), ...found]),
+  );
+  const all = [...findings, ...ofNodes, ...plan.findings];
+  return { ...plan, findings: [...leftStopped(situation, nodes, all), ...all] };
+}
+
+function planNode({ survey, read }: Situation, node: NodeModel, workOn: Rollout['workOn']) {
+  const { state, zone } = survey.hosts[node.name] ?? {};
+  const { findings = [], ...work } = state === undefined ? {} : workOn(node, state);
+  const visit = Visit.parse({ ...work, host: node.name, zone });
+  const ofKubelet = visit.evicts || visit.restarts_kubelet ? findingsIn(read.kubeletObstacles(node)) : [];
+  return { node, visit, found: [...findings, ...ofKubelet] };
 }
 
 function hostObstacles(
@@ -90,8 +100,8 @@ function leftStopped(
   nodes: readonly NodeModel[],
   findings: readonly Finding[],
 ): readonly Finding[] {
-  if (cluster.control_planes.length >= 3 && !findings.some((one) => isRefusal(one) && one.allow === undefined))
-    return [];
+  const canBegin = !findings.some((one) => isRefusal(one) && one.allow === undefined);
+  if (canBegin && cluster.control_planes.length >= 3) return [];
   return nodes.flatMap(({ name }) => {
     const stopped = survey.hosts[name]?.stopped.join(', ');
     const remedy = 'Run "hlb play return-to-service.yml" first';
@@ -115,7 +125,7 @@ function planDisruption(
 ): Plan {
   const hosts = visited.map(({ node, visit }) => ({ ...visit, node }));
   const facts = read.disruption(contact, questionsFor({ hosts, steps }));
-  if (!facts.answered) return { ...emptyPlan, findings: onHost(contact.name, [noAnswer(facts.reason)]) };
+  if (!facts.answered) return { ...emptyPlan, findings: noAnswerFrom(contact, facts) };
   const view = { ...facts.value, cluster, hosts, api: survey.api, steps, hasBegun, afterwards };
   const { obstacles, report, impact, announced } = judgeDisruption(view);
   // A node with replicas that cannot move gets a zone of its own, and thus a batch of its own.
@@ -144,7 +154,7 @@ export function machineFindings(
     .map((node) => ({ node, answer: read.machine(node, before) }));
   const machines = asked.flatMap(({ node, answer }) => (answer.answered ? { node, state: answer.value } : []));
   return [
-    ...asked.flatMap(({ node, answer }) => (answer.answered ? [] : onHost(node.name, [noAnswer(answer.reason)]))),
+    ...asked.flatMap(({ node, answer }) => (answer.answered ? [] : noAnswerFrom(node, answer))),
     ...judgeMachines(cluster, machines, before, now).map(
       ({ refuses, ...one }): Finding =>
         refuses ? { code: 'host/unsuitable', ...one, kind: 'refused' } : { ...one, kind: 'warning' },

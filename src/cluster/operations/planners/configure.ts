@@ -1,10 +1,9 @@
-import { onHost } from '../../model/finding.ts';
 import { allows } from '../../model/finding-codes.ts';
 import { compareNode, evictsPods } from '../../model/labels-and-taints.ts';
 import type { NodeModel } from '../../model/settings/model.ts';
 import { emptyPlan } from '../plan.ts';
 import type { Planner, Situation } from '../planner.ts';
-import { findingsIn, type NodeWork, noAnswer, planDrains, planRollout } from '../rollout.ts';
+import { findingsIn, type NodeWork, noAnswer, noAnswerFrom, planDrains, planRollout } from '../rollout.ts';
 
 /** Gives running nodes the settings of the inventory, and then the NoExecute taints that need a drain. */
 export const configure: Planner = (situation) => {
@@ -23,7 +22,7 @@ export const configure: Planner = (situation) => {
   const stored = read.storedSettings(contact, 'configure');
   const plan = planRollout(situation, {
     nodes,
-    findings: stored.answered ? stored.value.obstacles : onHost(contact.name, [noAnswer(stored.reason)]),
+    findings: stored.answered ? stored.value.obstacles : noAnswerFrom(contact, stored),
     workOn: (node) => changesOn(node, situation),
   });
   const taints = planDrains(

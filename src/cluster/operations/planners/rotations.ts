@@ -1,8 +1,7 @@
 import { nextRotation, restartsOfRotation } from '../../encryption/keys.ts';
-import { onHost } from '../../model/finding.ts';
 import { emptyPlan } from '../plan.ts';
 import type { Planner } from '../planner.ts';
-import { noAnswer, planRollout } from '../rollout.ts';
+import { noAnswerFrom, planRollout } from '../rollout.ts';
 
 // The records of a rotation on the hosts decide which of its rounds are left. These planners check the restarts that it needs.
 
@@ -13,9 +12,7 @@ export const rotateCa: Planner = (situation) =>
 export const rotateEncryptionKey: Planner = (situation) => {
   const { cluster, controlPlanes, read, now } = situation;
   const answers = controlPlanes.map((node) => ({ node, keys: read.keys(node) }));
-  const findings = answers.flatMap(({ node, keys }) =>
-    keys.answered ? [] : onHost(node.name, [noAnswer(keys.reason)]),
-  );
+  const findings = answers.flatMap(({ node, keys }) => (keys.answered ? [] : noAnswerFrom(node, keys)));
   const states = answers.flatMap(({ keys }) => (keys.answered ? keys.value : []));
   // The step `encryption_rotation` refuses a control plane with a problem.
   if (findings.length > 0 || states.some(({ problem }) => problem !== '')) return { ...emptyPlan, findings };

@@ -1,4 +1,4 @@
-import { obstacle, onCluster, onHost, type Work } from '../../model/finding.ts';
+import { obstacle, onCluster, type Work } from '../../model/finding.ts';
 import { allows } from '../../model/finding-codes.ts';
 import { nothingSelected } from '../../model/machine/offline-selection.ts';
 import type { NodeModel } from '../../model/settings/model.ts';
@@ -12,7 +12,16 @@ import { imagesOfSteps, minorsBetween, upgradeRoute } from '../../upgrade/route.
 import { notJoined, pendingUpgrade } from '../pending.ts';
 import { emptyPlan, type Plan } from '../plan.ts';
 import type { Planner, Situation } from '../planner.ts';
-import { findingsIn, machineFindings, type NodeWork, noAnswer, planRollout, wholeNode } from '../rollout.ts';
+import {
+  findingsIn,
+  isVisited,
+  machineFindings,
+  type NodeWork,
+  noAnswer,
+  noAnswerFrom,
+  planRollout,
+  wholeNode,
+} from '../rollout.ts';
 
 /** Drains and upgrades every node that lacks the version of the inventory. */
 export const upgrade: Planner = (situation) => {
@@ -53,7 +62,7 @@ function planUpgrade(
   const minors = minorsBetween(view);
   const asksRepository = minors.length > 0 && cluster.kubernetes_packages && cluster.offline_folder === '';
   const offered = asksRepository ? read.offeredVersions(contact, minors) : answered([]);
-  if (!offered.answered) return { ...emptyPlan, findings: onHost(contact.name, [noAnswer(offered.reason)]) };
+  if (!offered.answered) return { ...emptyPlan, findings: noAnswerFrom(contact, offered) };
   const route = routeOf(situation, direction, offered.value);
   // The machines come first, because the time of other questions would count as an offset of their clocks.
   const machines = machineFindings(situation, 'upgrade');
@@ -64,14 +73,13 @@ function planUpgrade(
     steps: replacesNodes(direction) ? route.steps : [],
     findings: [
       ...onCluster([...route.obstacles, ...backupObstacles(situation)]),
-      ...(stored.answered ? stored.value.obstacles : onHost(contact.name, [noAnswer(stored.reason)])),
+      ...(stored.answered ? stored.value.obstacles : noAnswerFrom(contact, stored)),
       ...machines,
     ],
     workOn: (node, state) => {
       if (!state.joined) return { findings: [notJoined] };
       const pending = pendingOn(node, state);
-      const isVisited = pending.due === true || survey.hosts[node.name]?.out_of_service === true;
-      if (!isVisited) return pending;
+      if (!isVisited(situation, node, pending)) return pending;
       const { findings = [], ...preparation } = preparationOf(node, state, situation, route);
       return { ...pending, ...preparation, findings: [...(pending.findings ?? []), ...findings] };
     },

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { obstaclesTo, steps } from '../obstacles.ts';
+import { obstaclesTo, steps } from '../step-obstacles.ts';
 import { RuleCluster, RuleNode } from '../../model/rule.ts';
 import { answered, notAsked } from '../../model/snapshot.ts';
 import { choice, filledText, list, required, withDefault } from '../../../modules/contract/params.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { obstaclesTo, type Step, type StepView, steps } from '../../../../src/cluster/operations/obstacles.ts';
+import { obstaclesTo, type Step, type StepView, steps } from '../../../../src/cluster/operations/step-obstacles.ts';
 import { pendingUpgrade } from '../../../../src/cluster/operations/pending.ts';
 import { kubeadmObstacles } from '../../../../src/cluster/upgrade/obstacles.ts';
 import { withRemedy } from '../../../../src/cluster/model/finding-text.ts';
