@@ -227,6 +227,14 @@ const events = [
   },
   { type: 'guard-verdict', at, playId, guard: 'api_backends', verdict: 'pass', message: '3 live' },
   { type: 'handler-not-run', at, playId, name: 'Restart', hosts: ['web1'], place },
+  {
+    type: 'operation-plan',
+    at,
+    operation: 'reboot-nodes.yml',
+    visits: [{ host: 'web1', evicts: true }],
+    findings: [{ host: 'web1', kind: 'warning', reason: 'Careful' }],
+    report: ['Nodes that are drained: web1'],
+  },
   { type: 'warning', at, message: 'Careful', place },
   { type: 'run-end', at, durationMs: 5, hosts: { web1: counts }, exitCode: 2 },
 ];

@@ -22,6 +22,22 @@ describe('The files in playbooks/', () => {
   it('define no variable with the name of a setting', () => expect(shipped.hiddenSettings).toEqual([]));
   it('declare what each command disrupts', () => expect(shipped.undeclaredCommands).toEqual([]));
   it('check only with what "hlb plan" finds too', () => expect(shipped.missingInPreview).toEqual([]));
+  it("decide nothing by a result's message", () => expect(shipped.messagesThatDecide).toEqual([]));
+
+  it('have no play with "check_mode: true" where the planner makes all checks', () => {
+    const planned = [
+      'drain-node.yml',
+      'patch-nodes.yml',
+      'reboot-nodes.yml',
+      'renew-certificates.yml',
+      'restart-control-plane.yml',
+      'reversible-upgrade.yml',
+      'upgrade.yml',
+    ];
+    expect(readdirSync(folder)).toEqual(expect.arrayContaining(planned));
+    expect(shipped.withCheckingPlays).toContain('remove-worker.yml');
+    expect(shipped.withCheckingPlays.filter((name) => planned.includes(name))).toEqual([]);
+  });
 
   it('have at most 5 tasks that run a shell', () => {
     expect(shipped.shellTasks.length, shipped.shellTasks.join('\n')).toBeLessThanOrEqual(5);
@@ -35,7 +51,12 @@ describe('The search for broken conventions', () => {
       'late.yml':
         '- {hosts: all, tasks: [{ping: {}, register: pong}]}\n- {import_playbook: check.yml, when: pong.ping}\n',
       'check.yml': '- {hosts: all, check_mode: true, tasks: [{ping: {}}]}\n',
-      'roles/db/tasks/main.yml': '- ping: {}\n',
+      'roles/db/tasks/main.yml': [
+        '- {ping: {}, register: db_pong}',
+        '- {debug: {msg: "{{ db_pong.msg }}"}}',
+        '- {ping: {}, when: db_pong.msg is defined}',
+        '- {ping: {}, vars: {db_obstacle: "{{ db_pong.msg }}"}}',
+      ].join('\n'),
       'roles/web/defaults/main.yml': 'web_size: "{{ web_body | length }}"\nforce: false\nlb_port: 1\n',
       'roles/web/vars/main.yml': 'web_body: "{{ web_page.stdout }}"\nhelper: 1\n',
       'roles/web/templates/page.j2': '{% for one in [1] %}{% endfor %}\n',
@@ -67,6 +88,8 @@ describe('The search for broken conventions', () => {
       hiddenSettings: ['roles/web/defaults/main.yml:3:10 lb_port'],
       undeclaredCommands: ['roles/web/tasks/main.yml:1:3', `${other}:1:3`, `${other}:3:3`],
       missingInPreview: ['check.yml:1:3 pong'],
+      withCheckingPlays: ['check.yml'],
+      messagesThatDecide: ['roles/db/tasks/main.yml:3:20 db_pong', 'roles/db/tasks/main.yml:4:38 db_pong'],
       shellTasks: ['roles/web/tasks/main.yml:1:3', `${other}:1:3`, `${other}:3:3`],
     });
   });

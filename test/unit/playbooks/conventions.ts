@@ -5,7 +5,7 @@ import { statementsIn } from '../../../src/language/expr/check/walk.ts';
 import { outside } from '../../../src/project/playbook/check/inside.ts';
 import { literalTargets } from '../../../src/project/playbook/check/targets.ts';
 import { createExpander, walk } from '../../../src/project/playbook/check/walk.ts';
-import { formulasOf } from '../../../src/project/playbook/evaluated.ts';
+import { formulasOf, readsOfTask } from '../../../src/project/playbook/evaluated.ts';
 import { createLoading } from '../../../src/project/playbook/loading.ts';
 import { readPlaybook } from '../../../src/project/playbook/read/playbook.ts';
 import { readVariablesFile } from '../../../src/project/playbook/read/variables.ts';
@@ -226,6 +226,34 @@ function missingInPreview(plays: readonly Play[]): readonly string[] {
   });
 }
 
+/** Returns the playbooks with a play that only checks. Such a play runs before the confirmation. */
+const withCheckingPlays = ({ playbooks }: Tree): readonly string[] =>
+  playbooks
+    .flat()
+    .filter(onlyChecks)
+    .map(({ operation, at }) => operation?.name ?? at.source.path);
+
+/** The arguments that only show a text to the operator. */
+const shownArguments = ['msg', 'fail_msg', 'reason'];
+
+/** Returns the places that read the `msg` of a result for anything but showing it. Its wording is no interface. */
+function messagesThatDecide(tree: Tree): readonly string[] {
+  const results = new Set([...registeredNames(tree), 'ansible_failed_result']);
+  const shown = new Set(
+    tree.tasks.flatMap((task) => shownArguments.flatMap((name) => formulasOf(argumentsOf(task).get(name)))),
+  );
+  const formulas = [
+    ...tree.tasks.flatMap(readsOfTask).map(({ formula }) => formula),
+    ...tree.definitions.flatMap(({ term }) => formulasOf(term)),
+    ...tree.playbooks.flat().flatMap(({ rolling }) => rolling?.when ?? []),
+  ];
+  return formulas
+    .filter((formula) => !shown.has(formula))
+    .flatMap(({ names }) => names.variables)
+    .filter(({ name, path }) => path.includes('msg') && [name, ...path].some((one) => results.has(one)))
+    .map(({ at, name }) => `${placeText(at)} ${name}`);
+}
+
 /** Returns the places that break each convention. A file that several playbooks use is listed once. */
 export function findings(texts: Texts) {
   const tree = readTree(texts);
@@ -240,6 +268,8 @@ export function findings(texts: Texts) {
     hiddenSettings: once(tree.definitions.filter(({ name }) => settings.has(name)).map(describe)),
     undeclaredCommands: once(tree.tasks.filter(hidesDisruption).map(({ at }) => placeText(at))),
     missingInPreview: once(tree.playbooks.flatMap(missingInPreview)),
+    withCheckingPlays: once(withCheckingPlays(tree)),
+    messagesThatDecide: once(messagesThatDecide(tree)),
     shellTasks: once(tree.tasks.filter(runsShell).map(({ at }) => placeText(at))),
   };
 }

@@ -13,6 +13,7 @@ import {
   counts,
   hostResult,
   itemResult,
+  operationPlan,
   placeOf,
   playStart,
   runEnd,
@@ -43,6 +44,7 @@ const events: readonly Event[] = [
     result: { stdout: 'the-token', warnings: ['Mind the gap'] },
   }),
   { type: 'handler-not-run', at: 3, playId: 'p1', name: 'restart', hosts: ['w1'], place: placeOf('template') },
+  operationPlan('Nodes that are drained: w1'),
   { type: 'warning', at: 3, message: 'Look here', place: placeOf('src: a.j2') },
   runEnd({ w1: counts({ ok: 1, failed: 1 }) }, 2),
 ];

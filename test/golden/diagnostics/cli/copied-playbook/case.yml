@@ -1,0 +1,2 @@
+commands:
+  - [playbooks, copy, due.yml]
