@@ -66,6 +66,7 @@ export async function dryRunHere(
   command: readonly string[],
   replaced: Partial<System>,
   env: Readonly<Record<string, string>> = {},
+  onEnd?: () => void,
 ): Promise<DryRun> {
   let stdout = '';
   let hasPlan = false;
@@ -74,6 +75,7 @@ export async function dryRunHere(
     stdout += String(text);
     hasPlan ||= isPlanLine(String(text));
     if (!hasPlan || typeOf(String(text)) !== 'play-start') return;
+    if (interrupt !== undefined) onEnd?.();
     interrupt?.();
     interrupt = undefined;
   };

@@ -44,8 +44,20 @@ export function sentIn(records: Records): readonly Sent[] {
   });
 }
 
+/** After a kill, the next run first ends the interim states of the batch, such as a cordon, on whichever host can do that. */
+function interruptedVisits(records: Records): readonly { readonly host: string; readonly endsAt: number }[] {
+  return records.flatMap((record, at) => {
+    if (record.kind !== 'run' || record.interims.length === 0) return [];
+    const next = records.findIndex((one, index) => index > at && ['batch', 'end'].includes(one.kind));
+    const endsAt = records.findLastIndex((one, index) => index < next && one.kind === 'over');
+    return (batchesOf(records.slice(0, at)).at(-1) ?? []).map((host) => ({ host, endsAt }));
+  });
+}
+
 /** Returns the hosts whose visit was not over when the journal had this many records. */
 export function hostsWithStepsLeft(records: Records, written: number): readonly string[] {
-  const left = sentIn(records).filter(({ isOfVisit, endsAt }) => isOfVisit && endsAt >= written);
+  const left = [...sentIn(records).filter(({ isOfVisit }) => isOfVisit), ...interruptedVisits(records)].filter(
+    ({ endsAt }) => endsAt >= written,
+  );
   return [...new Set(left.map(({ host }) => host))].sort();
 }

@@ -16,7 +16,7 @@ const runId = '20260101T000000-000000';
 async function replayed<T>(
   { project }: Cuts,
   tape: Tape,
-  work: (dir: string, system: Partial<System>) => Promise<T>,
+  work: (dir: string, system: Partial<System>, onEnd: () => void) => Promise<T>,
 ): Promise<T> {
   const dir = mkdtempSync(join(tmpdir(), 'hlb-replay-'));
   try {
@@ -26,8 +26,10 @@ async function replayed<T>(
     }
     const clock = createSkippingClock(tape[0]?.at ?? 0);
     const { network, unanswered } = playing(tape, dir, clock);
-    const result = await work(dir, { clock, network, newRunId: () => runId });
-    if (unanswered.length > 0)
+    // A guard may still ask its first question after Ctrl-C, when the recorder had already ended.
+    let missed: number | undefined;
+    const result = await work(dir, { clock, network, newRunId: () => runId }, () => (missed ??= unanswered.length));
+    if ((missed ?? unanswered.length) > 0)
       throw new Error(`${recordAgain}: expected a recorded answer, found none of ${unanswered[0]?.slice(0, 2000)}`);
     return result;
   } finally {
@@ -37,7 +39,7 @@ async function replayed<T>(
 
 /** Makes the dry run of the recorded command on the hosts of one cut. */
 export const dryRunAt = (cuts: Cuts, tape: Tape): Promise<DryRun> =>
-  replayed(cuts, tape, (dir, system) => dryRunHere(dir, cuts.command, system));
+  replayed(cuts, tape, (dir, system, onEnd) => dryRunHere(dir, cuts.command, system, {}, onEnd));
 
 /** Runs the recorded command from its beginning to its end. */
 export const replayRun = (cuts: Cuts): Promise<RanHere & { readonly journal: Records }> =>
