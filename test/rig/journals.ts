@@ -48,7 +48,7 @@ export function sentIn(records: Records): readonly Sent[] {
 function interruptedVisits(records: Records): readonly { readonly host: string; readonly endsAt: number }[] {
   return records.flatMap((record, at) => {
     if (record.kind !== 'run' || record.interims.length === 0) return [];
-    const next = records.findIndex((one, index) => index > at && ['batch', 'end'].includes(one.kind));
+    const next = records.findIndex((one, index) => index > at && ['interim', 'end'].includes(one.kind));
     const endsAt = records.findLastIndex((one, index) => index < next && one.kind === 'over');
     return (batchesOf(records.slice(0, at)).at(-1) ?? []).map((host) => ({ host, endsAt }));
   });
