@@ -47,7 +47,7 @@ export function sentIn(records: Records): readonly Sent[] {
 /** After a kill, the next run first ends the interim states of the batch, such as a cordon, on whichever host can do that. */
 function interruptedVisits(records: Records): readonly { readonly host: string; readonly endsAt: number }[] {
   return records.flatMap((record, at) => {
-    if (record.kind !== 'run' || record.interims.length === 0) return [];
+    if (record.kind !== 'run' || at === 0 || records[at - 1]?.kind === 'end') return [];
     const next = records.findIndex((one, index) => index > at && ['interim', 'end'].includes(one.kind));
     const endsAt = records.findLastIndex((one, index) => index < next && one.kind === 'over');
     return (batchesOf(records.slice(0, at)).at(-1) ?? []).map((host) => ({ host, endsAt }));
