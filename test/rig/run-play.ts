@@ -47,6 +47,8 @@ export interface PlayRun {
 }
 
 export type PlayOptions = Partial<Omit<RunOptions, 'limit'>> & {
+  /** Receives each event while the play runs. */
+  readonly onEvent?: (event: Event) => void;
   readonly limit?: string;
   readonly extra?: Readonly<Record<string, string>>;
   /** Beside those that hlb brings along. */
@@ -149,7 +151,10 @@ export async function runPlay(dir: string, options: PlayOptions = {}, gate?: Gat
     },
     clock: realClock,
     random: Math.random,
-    emit: (event) => events.push(withoutSecrets(event)),
+    emit: (event) => {
+      events.push(withoutSecrets(event));
+      options.onEvent?.(event);
+    },
     onSecret: redactor.register,
     hasSecret: redactor.finds,
     journal: openFileJournal(journal, {

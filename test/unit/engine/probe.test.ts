@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:https';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
@@ -68,10 +68,20 @@ interface Case {
   readonly disrupts?: string;
   readonly settings?: string;
   readonly check?: boolean;
+  /** A node whose outage ends when the rollout waits for it. */
+  readonly awaited?: string;
 }
 
 /** Rolls over two workers of a cluster whose API accepts only the nodes' certificate. */
-async function roll({ work, before = {}, guard = '', disrupts = 'nothing', settings = '', check = false }: Case) {
+async function roll({
+  work,
+  before = {},
+  guard = '',
+  disrupts = 'nothing',
+  settings = '',
+  check = false,
+  awaited,
+}: Case) {
   const { dir, remove } = folder({
     inventory: `[control_plane]\ncp1\n[workers]\nw1\nw2\n[all:vars]\nansible_connection=local\nservice_subnet=127.0.0.0/24\n${settings}\n`,
     'site.yml': `- hosts: workers
@@ -114,7 +124,15 @@ async function roll({ work, before = {}, guard = '', disrupts = 'nothing', setti
     'client-certificate-data': ofNode.cert.toString('base64'),
     'client-key-data': ofNode.key.toString('base64'),
   });
-  const { events, outcome } = await runPlay(dir, { guards: [content], transport: hostsIn(dir, port), check });
+  const { events, outcome } = await runPlay(dir, {
+    guards: [content],
+    transport: hostsIn(dir, port),
+    check,
+    onEvent: (event) => {
+      if (awaited && event.type === 'guard-verdict' && event.verdict === 'wait')
+        rmSync(join(dir, 'status', awaited), { force: true });
+    },
+  });
   const portless = (text: string): string => text.replaceAll(`:${port}`, '');
   return {
     dir,
@@ -174,8 +192,8 @@ describe('the probe of a rollout', requires('curl'), () => {
   });
 
   it('waits for a node that the batch disrupts as a whole, and counts nothing there until it is back', async () => {
-    const work = '[ {{ inventory_hostname }} = w2 ] || { echo 503 >w1; (sleep 5; rm w1) >/dev/null 2>&1 & }; sleep 2';
-    const run = await roll({ work, disrupts: 'node', guard: 'patience: 30' });
+    const work = '[ {{ inventory_hostname }} = w2 ] || echo 503 >w1; sleep 2';
+    const run = await roll({ work, disrupts: 'node', guard: 'patience: 30', awaited: 'w1' });
     expect(run).toMatchObject({ exitCode: 0, figures: { failed: 0, withoutApi: [] } });
     expect(run.verdicts).toEqual([
       'wait: API requests fail from w1 to https://127.0.0.1/w1 (status 503)',
