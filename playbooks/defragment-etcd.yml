@@ -58,7 +58,14 @@
         nodes: "{{ ansible_play_hosts | map('extract', hostvars, 'hlb_node') | list }}"
         stops_etcd: true
       run_once: true
+      register: defragment_checked
       when: defragment_due and defragment_guarded and hlb_cluster.control_planes | length < 3
+
+    - name: Say what clients will notice
+      debug:
+        msg: "{{ defragment_checked.report | join('\n') }}"
+      run_once: true
+      when: defragment_checked is not skipped
 
     - name: Record whether the member leads
       set_fact:

@@ -53,6 +53,7 @@ describe('a verb', () => {
   it.each([
     [['remove', 'workers'], 'found "workers"'],
     [['remove', 'w1', 'cp1'], 'found both'],
+    [['restart', 'w1'], 'Expected a control plane'],
     [['reboot', ''], 'found an empty argument'],
     [['upgrade', 'latest'], 'a version such as'],
     [['backup', '--dry-run', 'verify'], 'options come after'],

@@ -289,7 +289,7 @@ async function confirm({ operation, hosts, cluster }: Admitted, ask: Ask): Promi
   const isConfirmed = isFinal ? typed.trim() === cluster.cluster_name : /^y(es)?$/i.test(typed.trim());
   return isConfirmed
     ? undefined
-    : refusal(name, `It was not confirmed with "${isFinal ? cluster.cluster_name : 'yes'}"`);
+    : refusal(name, isFinal ? `It was not confirmed with "${cluster.cluster_name}"` : 'It was not confirmed');
 }
 
 /** Evicted pods, such as CoreDNS, take a while to become ready. */

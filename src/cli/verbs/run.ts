@@ -7,7 +7,9 @@ import { clusterGroups } from '../../cluster/model/settings/topology.ts';
 import { minorOf } from '../../cluster/model/versions.ts';
 import { type Diagnostic, hasErrors } from '../../core/diagnostic.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
+import { someOf } from '../../core/some-of.ts';
 import { didYouMean } from '../../core/suggest.ts';
+import { limitHosts } from '../../project/inventory/patterns.ts';
 import { hostsOf } from '../../project/inventory/relations.ts';
 import type { System } from '../../system/system.ts';
 import { refuse } from '../diagnostics.ts';
@@ -92,6 +94,9 @@ export async function runVerb(
 
   const editsInventory = verb.name === 'remove' || version !== undefined;
   const input = editsInventory ? await loadInput([], given, system) : undefined;
+  const ofWorkers =
+    verb.name === 'restart' && hosts.length > 0 ? onlyWorkers(hosts, await loadInput([], given, system)) : undefined;
+  if (ofWorkers !== undefined) return reject(ofWorkers);
   let [playbook] = verb.playbooks;
   // "play" reports the errors of an inventory, and redacts them.
   if (verb.name === 'remove' && input !== undefined && !hasErrors(input.diagnostics)) {
@@ -133,6 +138,17 @@ export async function runVerb(
 /** Playbooks look for a relative path beside the inventory, and a shell completes it from the working directory. */
 const fromHere = (path: string | undefined): string | undefined =>
   path !== undefined && existsSync(path) ? resolve(path) : path;
+
+function onlyWorkers(patterns: readonly string[], { inventory }: Input): Diagnostic | undefined {
+  const { hosts } = limitHosts(patterns.join(','), inventory);
+  const controlPlanes = hostsOf(inventory, clusterGroups.controlPlane);
+  if (hosts.length === 0 || hosts.some((name) => controlPlanes.includes(name))) return undefined;
+  return problem(
+    'cli/unknown-name',
+    `Expected a control plane after "hlb restart", found only ${someOf(hosts)}`,
+    'A worker has no components to restart. "hlb reboot" restarts whole nodes',
+  );
+}
 
 function removalOf(hosts: readonly string[], { inventory, hasInventory }: Input): string | Diagnostic {
   if (!hasInventory) return noInventory();

@@ -14,7 +14,7 @@ export const Visit = z.object({
   /** False if the visit only returns a host to service that an interrupted run has left out. */
   due: no,
   evicts: no,
-  /** Both count only on a control plane. */
+  /** Both are false on a worker. */
   stops_api: no,
   stops_etcd: no,
   restarts_kubelet: no,

@@ -55,9 +55,7 @@ export function planRollout(situation: Situation, { nodes, workOn, findings = []
   const visited = planned.filter(({ node, visit }) => isVisited(situation, node, visit));
   const hasBegun = situation.follows === 'step' || nodes.some((node) => isOutOfService(situation, node));
   const plan = planDisruption(situation, visited, { steps, hasBegun });
-  const needsBalancers = visited.some(
-    ({ node, visit }) => visit.evicts || (node.is_control_plane && (visit.stops_api || visit.stops_etcd)),
-  );
+  const needsBalancers = visited.some(({ visit }) => visit.evicts || visit.stops_api || visit.stops_etcd);
   const ofNodes = planned.flatMap(({ node, found }) =>
     onHost(node.name, [...hostObstacles(situation, node, needsBalancers), ...found]),
   );
@@ -68,7 +66,8 @@ export function planRollout(situation: Situation, { nodes, workOn, findings = []
 function planNode({ survey, read }: Situation, node: NodeModel, workOn: Rollout['workOn']) {
   const { state, zone } = survey.hosts[node.name] ?? {};
   const { findings = [], ...work } = state === undefined ? {} : workOn(node, state);
-  const visit = Visit.parse({ ...work, host: node.name, zone });
+  const ofWorker = node.is_control_plane ? {} : { stops_api: false, stops_etcd: false };
+  const visit = Visit.parse({ ...work, ...ofWorker, host: node.name, zone });
   const ofKubelet = visit.evicts || visit.restarts_kubelet ? findingsIn(read.kubeletObstacles(node)) : [];
   return { node, visit, found: [...findings, ...ofKubelet] };
 }

@@ -1,3 +1,4 @@
+import { someOf } from '../../../core/some-of.ts';
 import { allows } from '../../model/finding-codes.ts';
 import { compareNode, evictsPods } from '../../model/labels-and-taints.ts';
 import type { NodeModel } from '../../model/settings/model.ts';
@@ -9,15 +10,15 @@ import { findingsIn, type NodeWork, noAnswer, noAnswerFrom, planDrains, planRoll
 export const configure: Planner = (situation) => {
   const { nodes, contact, survey, read, follows } = situation;
   if (follows === 'nothing') {
-    const unverified = nodes
-      .filter(({ name }) => survey.hosts[name]?.state)
-      .map((node) => read.hasUnverifiedSettings(node));
-    if (unverified.some((one) => one.answered && one.value))
-      return {
-        ...emptyPlan,
-        awaitsRepair: true,
-        report: ['An interrupted change of settings is undone first, and the rest is planned after that'],
-      };
+    const interrupted = nodes.filter((node) => {
+      const unverified = survey.hosts[node.name]?.state && read.hasUnverifiedSettings(node);
+      return unverified?.answered && unverified.value;
+    });
+    const names = someOf(interrupted.map(({ name }) => name));
+    const report = [
+      `A change of settings was interrupted on ${names}. It is undone first, and the rest is planned after that`,
+    ];
+    if (interrupted.length > 0) return { ...emptyPlan, awaitsRepair: true, report };
   }
   const stored = read.storedSettings(contact, 'configure');
   const plan = planRollout(situation, {

@@ -4,7 +4,7 @@ import type { Inputs } from '../../../modules/contract/need.ts';
 import { bool, required, withDefault } from '../../../modules/contract/params.ts';
 import { plan, refuse } from '../../../modules/contract/plan.ts';
 import { allowancesOf } from '../../model/allowances.ts';
-import { findingTexts, refusalText } from '../../model/finding-text.ts';
+import { refusalText } from '../../model/finding-text.ts';
 import { apiParam, clusterParam, computed } from '../../model/params.ts';
 import { ClusterModel, NodeModel } from '../../model/settings/model.ts';
 import { defineStep } from '../../model/step.ts';
@@ -56,7 +56,7 @@ export default defineStep({
     const { findings, impact } = judge(p, ...known);
     const refusal = refusalText(findings);
     if (refusal !== undefined) return refuse([refusal, ...impact].join('\n'));
-    return plan([], { why: 'nothing forbids the rollout', warnings: findingTexts(findings) });
+    return plan([], { why: 'nothing forbids the rollout' });
   },
   result: (p, seen, _plan, _done, inputs, context) => {
     const { report, impact, announced } = judge(p, seen, inputs, context);

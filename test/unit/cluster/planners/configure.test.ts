@@ -38,7 +38,11 @@ describe('a change of settings', () => {
   it('that was interrupted is undone first, and the rest is planned afterwards', async () => {
     const scene = changing({ outdated });
     const interrupted = { ...scene, read: { ...scene.read, hasUnverifiedSettings: () => answered(true) } };
-    expect(await planned('configure', interrupted)).toMatchObject({ awaitsRepair: true, visits: [] });
+    expect(await planned('configure', interrupted)).toMatchObject({
+      awaitsRepair: true,
+      visits: [],
+      report: [expect.stringContaining('interrupted on cp2.')],
+    });
     expect(hostsOf(await planned('configure', { ...interrupted, follows: 'repair' }))).toEqual(['cp2']);
   });
 

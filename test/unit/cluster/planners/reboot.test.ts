@@ -7,6 +7,15 @@ const required = { reboot_required: true };
 const flags = ['reboot_all'];
 
 describe('a reboot', () => {
+  it('stops an API server and etcd only on control planes', async () => {
+    const { visits } = await planned('reboot', { flags: ['reboot_all'] });
+    expect(visits.filter((one) => one.stops_api || one.stops_etcd).map(({ host }) => host)).toEqual([
+      'cp1',
+      'cp2',
+      'cp3',
+    ]);
+  });
+
   it('drains and stops only the nodes that require it', async () => {
     expect(await planned('reboot')).toMatchObject({ findings: [], visits: [] });
     const plan = await planned('reboot', { states: { cp2: required, w1: required } });
