@@ -2,8 +2,8 @@ import { chmodSync, existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { lines, setupHlb } from '../rig/hlb.ts';
-import { requires } from '../rig/selection.ts';
-import { startSshd } from '../rig/sshd.ts';
+import { requires, skipFor } from '../rig/selection.ts';
+import { noSshd, startSshd } from '../rig/sshd.ts';
 
 /** Starts an operation on cp1. cp1 and cp2 each have a user, and so a lock, of their own; cp3 is switched off. */
 async function twoControllers() {
@@ -48,28 +48,32 @@ async function twoControllers() {
 
 const argsOf = (host: string): string[] => ['play', 'disruptive.yml', '-yi', 'hosts', '--limit', host];
 
-describe('a disruptive operation on one control plane', requires('root'), () => {
-  it('keeps a second one off the other control planes until it has ended', async () => {
-    const { running, second, has, release } = await twoControllers();
-    const args = argsOf('cp2');
-    const refused = await second.hlb([...args, '--lock-timeout', '1']);
-    expect([refused.code, has('cp2')]).toEqual([3, false]);
-    expect((refused.stdout + refused.stderr).replaceAll(/\s+/g, ' ')).toMatch(
-      /disruptive.yml has changed nothing\. Another run has the lock of cp1: .*@.*--lock-timeout/,
-    );
-    expect(await second.hlb([...args, '--check'])).toMatchObject({ code: 0 });
+describe(
+  'a disruptive operation on one control plane',
+  noSshd === undefined ? requires('root') : skipFor(noSshd),
+  () => {
+    it('keeps a second one off the other control planes until it has ended', async () => {
+      const { running, second, has, release } = await twoControllers();
+      const args = argsOf('cp2');
+      const refused = await second.hlb([...args, '--lock-timeout', '1']);
+      expect([refused.code, has('cp2')]).toEqual([3, false]);
+      expect((refused.stdout + refused.stderr).replaceAll(/\s+/g, ' ')).toMatch(
+        /disruptive.yml has changed nothing\. Another run has the lock of cp1: .*@.*--lock-timeout/,
+      );
+      expect(await second.hlb([...args, '--check'])).toMatchObject({ code: 0 });
 
-    const waiting = second.start([...args, '--lock-timeout', '600']);
-    await waiting.said('Waiting for the lock of cp1');
-    release();
-    expect([(await running.ended).code, (await waiting.ended).code, has('cp2')]).toEqual([0, 0, true]);
-  });
+      const waiting = second.start([...args, '--lock-timeout', '600']);
+      await waiting.said('Waiting for the lock of cp1');
+      release();
+      expect([(await running.ended).code, (await waiting.ended).code, has('cp2')]).toEqual([0, 0, true]);
+    });
 
-  it('holds nothing after it was killed', async () => {
-    const { running, second, has, release } = await twoControllers();
-    running.child.kill('SIGKILL');
-    await running.ended;
-    release();
-    expect([(await second.hlb(argsOf('cp2'))).code, has('cp2')]).toEqual([0, true]);
-  });
-});
+    it('holds nothing after it was killed', async () => {
+      const { running, second, has, release } = await twoControllers();
+      running.child.kill('SIGKILL');
+      await running.ended;
+      release();
+      expect([(await second.hlb(argsOf('cp2'))).code, has('cp2')]).toEqual([0, true]);
+    });
+  },
+);
