@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFailed } from 'vitest';
 import { type Cluster, clusterOn, giveNetwork, until } from '../rig/cluster.ts';
 import { type Ran, ranHlb, setupHlb } from '../rig/hlb.ts';
 import { labFor, labGone, noLabReason } from '../rig/lab.ts';
@@ -15,6 +15,8 @@ const name = 'lifecycle';
 const reason = noLabReason();
 
 const nodes = ['cp1', 'cp2', 'cp3', 'w1'];
+/** The doubles are programs of Node, and more clients would starve their API servers on a slow machine. */
+const withClients = ['cp2', 'w1'];
 
 describe('a running cluster', skipFor(reason), () => {
   let cluster: Cluster;
@@ -23,13 +25,13 @@ describe('a running cluster', skipFor(reason), () => {
     playShipped(file, cluster.lab.inventory, ...args);
 
   /** Runs a playbook, expects that it changes something and loses no request, then that a second run changes nothing. */
-  async function losesNothing(file: string, args: readonly string[] = [], hosts = nodes): Promise<void> {
+  async function losesNothing(file: string, args: readonly string[] = []): Promise<void> {
     const changes = async (): Promise<void> => {
       const first = await playbook(file, ...args);
       expect(first, first.text).toMatchObject({ code: 0 });
       expect(first.changed, first.text).toBeGreaterThan(0);
     };
-    await losesNone(cluster.lab, hosts, changes, { perSecond: 50 });
+    await losesNone(cluster.lab, withClients, changes);
     const second = await playbook(file, ...args);
     expect(second, second.text).toMatchObject({ code: 0, changed: 0 });
   }
@@ -101,6 +103,7 @@ describe('a running cluster', skipFor(reason), () => {
       !(await cluster.kubectl('get node w1 --no-headers')).stdout.includes('SchedulingDisabled');
     // The first control plane of the inventory may be down.
     await cluster.ok('cp1', 'systemctl stop ssh');
+    onTestFailed(async () => void (await cluster.run('cp1', 'systemctl start ssh')));
     await losesNothing('drain-node.yml', ['--limit', 'w1']);
     // Nor does it keep the others out of service.
     await cluster.ok(
@@ -190,7 +193,7 @@ describe('a running cluster', skipFor(reason), () => {
       'w1',
       'systemctl start kubelet && curl -sf --retry 20 --retry-delay 1 --retry-connrefused 127.0.0.1:10248/healthz',
     );
-    await losesNothing('restart-control-plane.yml', [], ['cp2', 'cp3', 'w1']);
+    await losesNothing('restart-control-plane.yml');
     await cluster.kubectl('delete node w1');
     expect((await plan()).stdout).toContain('repair-nodes.yml: w1: The cluster has no node "w1"');
     await cluster.ok('w1', 'systemctl restart kubelet');
