@@ -24,6 +24,8 @@ export const Visit = z.object({
   components: names,
   /** For a reboot that the operator has asked for: the file that marks the node until then. */
   reboot_mark: z.string().default(''),
+  /** For a change of settings: whether containerd differs from the inventory, restarts, and needs a node without pods. */
+  containerd: z.object({ due: no, restarts: no, evicts: no }).exactOptional(),
   upgrade: z
     .object({
       /** The images of all steps that the node pulls, as far as they are known without the new kubeadm. */

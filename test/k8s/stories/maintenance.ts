@@ -235,7 +235,8 @@ const configure: Story = {
 
     const n = edition();
     writeSettings(n + 1);
-    const { stdout } = await hlb(['plan']);
+    const { code, stdout } = await hlb(['plan']);
+    expect(code, stdout).toBe(0);
     expect(stdout).toContain(`kubelet maxPods: ${100 + n} -> ${101 + n} on 3 control planes; restarts kubelet`);
     await measured(async () => {
       const ran = await hlb(['apply', '--yes', '--verbose']);

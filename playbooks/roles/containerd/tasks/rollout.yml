@@ -4,9 +4,9 @@
     name: maintenance
   vars:
     maintenance_operation: ../containerd/tasks/apply.yml
-    maintenance_evicts: "{{ containerd_node.evicts }}"
-  when: containerd_node.joined and containerd_node.restarts
+    maintenance_evicts: "{{ hlb_visit.containerd.evicts }}"
+  when: hlb_visit.containerd.restarts
 
 - name: Otherwise write the mirrors and CAs while the node is in service
   import_tasks: apply.yml
-  when: containerd_node.joined and containerd_node.due and not containerd_node.restarts
+  when: hlb_visit.containerd.due and not hlb_visit.containerd.restarts

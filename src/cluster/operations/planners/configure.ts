@@ -52,6 +52,7 @@ function changesOn(node: NodeModel, { read }: Situation): NodeWork {
     findings: [...findings, ...obstacles],
     due: outdated || (runtime.joined && runtime.due),
     evicts: evicts || (restartsRuntime && runtime.evicts),
+    containerd: runtime.joined ? runtime : {},
     restarts_kubelet: parts.includes('kubelet'),
     stops_api: parts.includes('kube-apiserver'),
     stops_etcd: parts.includes('etcd') || restartsRuntime,
