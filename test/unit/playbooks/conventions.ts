@@ -200,8 +200,8 @@ const onlyChecks = ({ keywords: { checkMode } }: Play): boolean =>
   checkMode !== undefined && constantOf(checkMode) === true;
 
 /**
- * "hlb plan" runs only the plays with `check_mode: true`. Returns the names that such a play reads, although only other
- * plays set them: the plan would report the undefined name as a refusal.
+ * "hlb plan" runs only the plays with `check_mode: true`. Returns the names that such a play or a planned rollout reads,
+ * although only other plays set them: the plan would report the undefined name as a refusal.
  */
 function missingInPreview(plays: readonly Play[]): readonly string[] {
   const namesSetIn = (some: readonly Play[]) =>
@@ -211,7 +211,9 @@ function missingInPreview(plays: readonly Play[]): readonly string[] {
       .map(({ name }) => name);
   const known = new Set(namesSetIn(plays.filter(onlyChecks)));
   return plays.flatMap((play, index) => {
-    if (!onlyChecks(play)) return [];
+    const isPlanned = play.rolling !== undefined && play.declared?.planner !== undefined;
+    if (!onlyChecks(play) && !isPlanned) return [];
+    const own = new Set(namesSetIn([play]));
     const terms = tasksOf(play).flatMap((task) => [
       ...argumentsOf(task).values(),
       ...task.keywords.vars.flatMap((layer) => [...layer.values()].map(({ term }) => term)),
@@ -221,7 +223,7 @@ function missingInPreview(plays: readonly Play[]): readonly string[] {
       ...terms.flatMap(formulasOf).flatMap(({ names }) => names.variables.flatMap(({ name, path }) => [name, ...path])),
     ]);
     return namesSetIn(plays.slice(0, index))
-      .filter((name) => read.has(name) && !known.has(name))
+      .filter((name) => read.has(name) && !known.has(name) && !own.has(name))
       .map((name) => `${placeText(play.at)} ${name}`);
   });
 }
