@@ -68,7 +68,8 @@ export function nodeStatus(facts: NodeFacts, transitions: Transitions): Json {
       { type: 'InternalIP', address: facts.ip },
       { type: 'Hostname', address: facts.name },
     ],
-    allocatable: size,
+    // hlb gives every new node a reserve of 150m.
+    allocatable: { ...size, cpu: `${cpus().length * 1000 - 150}m` },
     capacity: size,
     conditions: [...quiet, ready],
     daemonEndpoints: { kubeletEndpoint: { Port: 10250 } },

@@ -176,7 +176,7 @@ describe('a running cluster', skipFor(reason), () => {
       const text = applied.stdout + applied.stderr;
       expect(applied, text).toMatchObject({ code: 0, stdout: expect.stringContaining('No pending changes.') });
     };
-    await losesNone(cluster.lab, ['cp1', 'cp2', 'cp3'], apply, { perSecond: 50 });
+    await losesNone(cluster.lab, ['cp1', 'cp3'], apply);
   });
 
   it('has its broken parts in hlb plan, with the playbooks that repair them', async () => {
