@@ -40,6 +40,7 @@ export async function makeHost(state: LabState, files: LabFiles, host: LabHost, 
     if (store === undefined) await useMirror(state, files, place);
     else installDoubles(place.root);
     if (!mayProtectFromOomKiller()) put(place.root, 'usr/local/sbin/runc', runcWithoutProtection, 0o755);
+    if (machineCgroups().version === 1) put(place.root, 'etc/systemd/system/ssh.service.d/lab.conf', oneShareForSsh);
     writeFileSync(made, '');
   }
   nameHosts(place.root, labHosts(state.shape, state.index));
@@ -74,6 +75,14 @@ for word; do
   before=$word
 done
 PATH=/usr/local/bin:/usr/sbin:/usr/bin:$PATH exec runc "$@"
+`;
+
+/**
+ * On cgroup v1, the systemd of a host cannot use the cpu controller, so each thread of an SSH command would weigh half as much
+ * as all pods together, and starve the API server. This gives all sessions one share, as their slice does on a real machine.
+ */
+const oneShareForSsh = `[Service]
+ExecStartPost=-/bin/sh -c 'mkdir -p /sys/fs/cgroup/cpu/ssh && echo $MAINPID > /sys/fs/cgroup/cpu/ssh/cgroup.procs'
 `;
 
 /**
