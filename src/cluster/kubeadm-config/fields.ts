@@ -1,5 +1,6 @@
 import { type Document, parseAllDocuments, parseDocument } from 'yaml';
 import { z } from 'zod';
+import { createCache } from '../../core/memo.ts';
 import { tried } from '../../core/result.ts';
 import { isJsonObject, type Json, type JsonObject } from '../../core/value.ts';
 import type { Fields } from '../model/differences.ts';
@@ -27,9 +28,14 @@ function sorted(value: Json): Json {
 export const valueIn = <T>(document: Document, schema: z.ZodType<T>): T | undefined =>
   document.errors.length > 0 ? undefined : schema.safeParse(tried(() => document.toJS())).data;
 
+/** Many rules read the same manifests, and a module reads them again in each of its rounds. */
+const documents = createCache<Document>(256);
+
 /** Parses one YAML document; undefined if it does not have that shape. */
-export const documentIn = <T>(text: string, schema: z.ZodType<T>): T | undefined =>
-  valueIn(parseDocument(text, { logLevel: 'silent' }), schema);
+export function documentIn<T>(text: string, schema: z.ZodType<T>): T | undefined {
+  const document = documents(text, () => parseDocument(text, { logLevel: 'silent' }));
+  return valueIn(document, schema);
+}
 
 /** kubelet reads the first document, and the last value of a repeated key: DecodeKubeletConfiguration decodes leniently. */
 export function kubeletConfigIn<T>(text: string, schema: z.ZodType<T>): T | undefined {
