@@ -9,6 +9,7 @@ import type { Change } from '../../../host/change.ts';
 import type { CommandQuery } from '../../../host/observation.ts';
 import { run } from '../../../modules/contract/change.ts';
 import type { Seen } from '../../../modules/contract/define.ts';
+import { outcomeFields, outputReturns } from '../../../modules/contract/output.ts';
 import { choice, filledText, list, required, withDefault } from '../../../modules/contract/params.ts';
 import { plan, refuse } from '../../../modules/contract/plan.ts';
 import {
@@ -58,6 +59,7 @@ export default defineStep({
   name: 'kubeadm_upgrade',
   summary: 'Runs the phases of `kubeadm upgrade` that hlb leaves to kubeadm, which must have the new version',
   params,
+  returns: z.object(outputReturns),
   farReaching: true,
   convergence: () => 'always',
   observe: (_, seen) => [
@@ -79,4 +81,5 @@ export default defineStep({
       return plan([upgrade(p, seen), ...kubeletOrderRestored(kubeletFlagsIn(textOf(seen, kubeletFlags)))]);
     return refuse(`Expected kubeadm ${p.version}, found ${kubeadm}`, { help: 'Install it, then run this again' });
   },
+  result: (_p, _seen, _plan, done) => outcomeFields(done[0]),
 });
