@@ -119,7 +119,7 @@ describe('on real Kubernetes', skipFor(noKubernetesReason()), () => {
     const observed: Observed = { measurements: [], samples: [] };
     const stage = checkingVisits(story, recordingCuts(story, stageFor(cluster, hosts, evidence, observed)));
     const work = () => expectModulesOf(story.playbook, () => expectTraceOf(story.playbook, () => story.run(stage)));
-    const hasTime = selection.tier === 'all' || story.playbook === 'drain-node';
+    const hasTime = selection.tier === 'all';
     await (story.drains !== undefined && hasTime ? withApplications(cluster, story.drains, work) : work());
     if (to === 'no cluster') return;
     if (!isCheckedByNext(story)) {

@@ -39,7 +39,7 @@ export interface Story {
   readonly isCheckedLater?: true;
   /** The control planes whose API server every balancer must see drained and stopped. */
   readonly stops?: readonly string[];
-  /** A node that the story drains. It gets workloads without a budget; in `npm run test:system` only for drain-node.yml. */
+  /** A node that the story drains. In `npm run test:all`, it gets workloads without a budget. */
   readonly drains?: string;
   /** For an operation with a planner: the options of its first measured run, whose visits a dry run must announce. */
   readonly planned?: readonly string[];

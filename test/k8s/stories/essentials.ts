@@ -182,16 +182,15 @@ async function expectBadBackupsStopNothing(cluster: Cluster, backup: string, key
   const otherKey = `cp ${pki}/etcd/ca.key ${pki}; find . -type f ! -name SHA256SUMS -exec sha256sum {} + >SHA256SUMS`;
   const copy = await altered(backup, key, otherKey);
   await isRefused('it is forged', copy);
-  if (selection.tier !== 'system') {
-    truncateSync(copy, statSync(copy).size - 1);
-    await isRefused('it is damaged or cut off', copy);
-  }
+  truncateSync(copy, statSync(copy).size - 1);
+  await isRefused('it is damaged or cut off', copy);
   expect(await running()).toEqual(before);
   for (const host of standard.control) await cluster.ok(host, 'test ! -e /var/lib/hlb/backup');
 }
 
 const restore: Story = {
   playbook: 'etcd-restore',
+  isLong: true,
   does: 'refuses an incomplete, a forged and a damaged backup, then restores all members and the encryption keys from a good one, and again after a power cut has damaged all databases; the API stops meanwhile, and later writes are discarded',
   outage: { keeps: 'the workload' },
   run: async ({ cluster, measured }) => {
@@ -210,7 +209,6 @@ const restore: Story = {
       const words = `--server=https://${cluster.address(host)}:6443 get configmap before after --ignore-not-found -o name`;
       expect(await kubectl(cluster, host, words), host).toBe('configmap/before\n');
     }
-    if (selection.tier === 'system') return;
     await powerCut(cluster, standard.control, standard.control);
     await changes('etcd-restore.yml', ...reading(backup, key));
     await kubectl(cluster, 'cp1', 'get configmap before');

@@ -28,6 +28,7 @@ async function leaveOutOfService(cluster: Cluster): Promise<void> {
 
 const doctor: Story = {
   playbook: 'doctor',
+  isLong: true,
   isCheckedLater: true,
   does: 'finds nothing missing, as `hlb doctor`; the story also checks `hlb kubeconfig`',
   run: async ({ cluster, measured }) => {
@@ -85,6 +86,7 @@ const due: Story = {
 
 const takeBack: Story = {
   playbook: 'return-to-service',
+  isLong: true,
   isCheckedLater: true,
   does: 'puts cp1 back into service, which was left cordoned and drained; the story also checks the modules for nodes, objects and etcd',
   run: async ({ cluster, measured }) => {
@@ -97,6 +99,7 @@ const takeBack: Story = {
 
 const drain: Story = {
   playbook: 'drain-node',
+  isLong: true,
   planned: ['--limit', 'w1'],
   isCheckedLater: true,
   drains: 'w1',
@@ -186,6 +189,7 @@ const renew: Story = {
 
 const repair: Story = {
   playbook: 'repair-nodes',
+  isLong: true,
   does: 'gives the kubelet of cp1 a new certificate after its own has expired, cp2 its lost sa.pub, and the kubelet of w1 its lost flags',
   run: async ({ cluster, measured }) => {
     await expireKubelet(cluster);
