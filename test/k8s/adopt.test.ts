@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vites
 import { parse, stringify } from 'yaml';
 import { type Cluster, until } from '../rig/cluster.ts';
 import { labGone, noKubernetesReason } from '../rig/lab.ts';
-import { onlyInAll, selection, skipFor } from '../rig/selection.ts';
+import { onlyInAll, skipFor } from '../rig/selection.ts';
 import { unchanged } from '../rig/unchanged.ts';
 import { expectOwnSettings, type HandMade, madeByHand } from './by-hand/cluster.ts';
 import { kubectl } from './objects.ts';
@@ -187,10 +187,15 @@ describe('hlb adopt on a cluster with years of hand edits', skipFor(noKubernetes
     expect(await adopt('cp1', folder)).toMatchObject({ code: 3, stdout: expect.stringMatching(reason) });
     expect(existsSync(join(folder, 'inventory.yml'))).toBe(false);
     await unchanged(made.cluster.lab, async () => {
-      // All playbooks have the same gate. These two let the most faults pass.
-      const playbooks = ['bootstrap', 'reset'];
-      if (selection.tier === 'all')
-        playbooks.push('configure', 'upgrade', 'reboot-nodes', 'rotate-encryption-key', 'schedule-backups');
+      const playbooks = [
+        'bootstrap',
+        'reset',
+        'configure',
+        'upgrade',
+        'reboot-nodes',
+        'rotate-encryption-key',
+        'schedule-backups',
+      ];
       for (const playbook of playbooks) {
         const ran = await made.hlb(['play', '--yes', `${playbook}.yml`]);
         expect(ran.code, playbook).toBe(3);

@@ -22,6 +22,7 @@ async function workloadOn(cluster: Cluster, host: string): Promise<readonly stri
 
 const verifyBackup: Story = {
   playbook: 'verify-backup',
+  isLong: true,
   isCheckedLater: true,
   does: 'counts the objects of the newest backup in a scratch etcd, and refuses one whose snapshot has a wrong hash',
   run: async ({ cluster, measured }) => {

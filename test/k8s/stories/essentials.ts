@@ -133,7 +133,8 @@ export const upgrade: Story = {
   playbook: 'upgrade',
   planned: ['-e', `kubernetes_version=${versions.newer}`],
   drains: 'w1',
-  does: 'is refused while a manifest has a flag that was added by hand, then upgrades all nodes to the next minor version; test:all also kills it on cp2',
+  does: 'is refused while a manifest has a flag that was added by hand, then upgrades all nodes to the next minor version, with a kill on cp2',
+  isLong: true,
   upgrades: true,
   stops: standard.control,
   tolerates: leaderElection,
@@ -143,8 +144,7 @@ export const upgrade: Story = {
     await cluster.ok('cp2', 'rm -rf /etc/kubernetes/hlb/applied');
     await measured(async () => {
       const saved = await savedBy(async () => {
-        if (selection.tier === 'all')
-          await killedAt(restartOf('cp2'), 'upgrade.yml', '-e', `kubernetes_version=${versions.newer}`);
+        await killedAt(restartOf('cp2'), 'upgrade.yml', '-e', `kubernetes_version=${versions.newer}`);
         const ran = await changes('upgrade.yml', '-e', `kubernetes_version=${versions.newer}`);
         expect(ran.text).toContain('Save the -e value of kubernetes_version');
         set({ kubernetes_version: versions.newer });
