@@ -87,10 +87,20 @@
       when: hlb_node.is_control_plane and join_node.joined
 
     - name: Check that the network plugin can get the new endpoint
-      pod_network:
-        cluster_exists: true
-        overwrite_edits: "{{ 'drift/network' in hlb_node.allow }}"
       when: hlb_cluster.network_plugin in ['cilium', 'calico'] and move_former | length > 0 and inventory_hostname == hlb_survey.contact
+      block:
+        - name: Compare the network plugin with the inventory
+          pod_network:
+            cluster_exists: true
+            overwrite_edits: "{{ 'drift/network' in hlb_node.allow }}"
+          register: move_network
+
+        - name: Check the upgrade of its chart
+          network_plugin:
+            running_version: "{{ move_network.running_version }}"
+          environment: "{{ hlb_cluster.proxy_environment }}"
+          check_mode: true
+          changed_when: false
 
 - name: Fetch the images of the new endpoint
   hosts: moving

@@ -7,7 +7,7 @@ const below = (folder: string, names: string): readonly string[] => names.split(
 const groups: Readonly<Record<string, readonly string[]>> = {
   Start: below('guide', 'install first-cluster adopt kubeconfig lab when-not-hlb'),
   Operate: below('guide', 'plan membership upgrading maintenance backups certificates teams'),
-  Configure: below('guide', 'kubernetes-settings recipes network machines offline move-endpoint'),
+  Configure: below('guide', 'kubernetes-settings recipes network addons machines offline'),
   Troubleshoot: below('guide', 'troubleshooting disaster-recovery'),
   Concepts: below('guide', 'ha-control-plane safety systems glossary'),
   'Playbooks and Ansible': below('guide', 'first-playbook inventory rolling coming-from-ansible writing-a-module'),

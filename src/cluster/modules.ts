@@ -1,3 +1,7 @@
+export { default as addon } from './addons/steps/addon.ts';
+export { default as addon_preflight } from './addons/steps/addon_preflight.ts';
+export { default as addon_info } from './addons/steps/addon_info.ts';
+export { default as addon_removal } from './addons/steps/addon_removal.ts';
 export { default as apiserver_names } from './balancer/steps/apiserver_names.ts';
 export { default as apiserver_restart } from './control-plane/modules/apiserver_restart.ts';
 export { default as backup_coverage } from './backup/steps/backup_coverage.ts';
@@ -60,6 +64,7 @@ export { default as kubelet_standalone } from './kubelet/steps/kubelet_standalon
 export { default as labels_and_taints } from './kubelet/steps/labels_and_taints.ts';
 export { default as machine_findings } from './machine/steps/machine_findings.ts';
 export { default as machine_info } from './machine/steps/machine_info.ts';
+export { default as network_plugin } from './network/steps/network_plugin.ts';
 export { default as network_proof } from './network/steps/network_proof.ts';
 export { default as node_endpoint } from './balancer/steps/node_endpoint.ts';
 export { default as node_identity } from './kubelet/steps/node_identity.ts';

@@ -115,7 +115,7 @@ export type HostWait = z.output<typeof HostWait>;
 const Outcome = z.enum(['ok', 'changed', 'failed', 'skipped', 'unreachable', 'unknown']);
 export type Outcome = z.output<typeof Outcome>;
 
-const Diff = fields({
+export const Diff = fields({
   /** The name of the changed thing, usually a path. */
   subject: text,
   before: text,

@@ -32,6 +32,7 @@ export const limits = {
   registeredBytes: 128 * mebi,
   registeredLines: 10_000_000,
   shownBytes: 4 * mebi,
+  addonObjects: 2000,
   keptRuns: 100,
   eventLogCharacters: 64_000_000,
 } as const;

@@ -146,6 +146,12 @@ function isJson(data: Data): boolean {
 export const valueAt = (value: Json | undefined, ...path: readonly string[]): Json | undefined =>
   path.reduce((now, key) => (isJsonObject(now) ? now[key] : undefined), value);
 
+/** Returns the strings in a value, at any depth. */
+export function textsIn(value: Json): readonly string[] {
+  if (typeof value === 'string') return [value];
+  return value === null || typeof value !== 'object' ? [] : Object.values(value).flatMap(textsIn);
+}
+
 export function isJsonObject(json: Json | undefined): json is JsonObject {
   return json !== null && typeof json === 'object' && !isJsonList(json);
 }

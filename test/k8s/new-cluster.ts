@@ -10,7 +10,7 @@ import { versions } from './story.ts';
 /** Returns the ways to the operator's lab, which gets every host that one of the clusters names. */
 export function labWith(clusters: readonly Hosts[], balancers = 0) {
   const highest = (group: keyof Hosts): number =>
-    Math.max(...clusters.flatMap((hosts) => hosts[group]).map((name) => Number(name.replace(/\D/g, ''))));
+    Math.max(0, ...clusters.flatMap((hosts) => hosts[group]).map((name) => Number(name.replace(/\D/g, ''))));
   const shape = { controlPlanes: highest('control'), workers: highest('workers'), balancers };
   const k8sVersions = [versions.older, versions.newer].map((version) => version.slice(1));
 

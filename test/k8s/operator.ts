@@ -123,7 +123,8 @@ export async function listHosts(lab: TestLab, { control, workers }: Hosts): Prom
   for (const file of ['hlb.yml', 'inventory.yml', 'first.yml']) rmSync(join(projectFolder, file), { force: true });
   const list = (names: readonly string[]): string =>
     names.map((name) => `${name}=${lab.hosts.find((host) => host.name === name)?.address}`).join(',');
-  const ran = await hlb(['init', '.', '--control-plane', list(control), '--workers', list(workers), '-u', 'ops']);
+  const ofWorkers = workers.length === 0 ? [] : ['--workers', list(workers)];
+  const ran = await hlb(['init', '.', '--control-plane', list(control), ...ofWorkers, '-u', 'ops']);
   expect(ran.code, ran.stdout + ran.stderr).toBe(0);
 }
 

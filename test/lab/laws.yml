@@ -154,6 +154,16 @@
   law: reads
 - pod_network: {cluster_exists: false}
   law: reads
+- network_plugin: {}
+  skip: only "npm run test:all -- machines/plugin-operator" applies this module
+- addon: {name: shop}
+  elsewhere: test/k8s/addons.test.ts
+- addon_preflight: {}
+  elsewhere: test/k8s/addons.test.ts
+- addon_info: {}
+  elsewhere: test/k8s/addons.test.ts
+- addon_removal: {name: shop, state: forgotten}
+  elsewhere: test/k8s/addons.test.ts
 - network_proof: {}
   story: bootstrap
 - due: {reason: its certificates expire in 41 days, playbook: renew-certificates.yml}
@@ -163,17 +173,17 @@
 - crictl_wait: {}
   story: bootstrap
 - balancer_migration: {}
-  elsewhere: test/lab/migrate-balancers.test.ts
+  skip: only "npm run test:all -- balancers" applies this module
 - balancer_stand_in: {}
-  elsewhere: test/lab/migrate-balancers.test.ts
+  skip: only "npm run test:all -- balancers" applies this module
 - apiserver_names: {}
-  elsewhere: test/lab/migrate-balancers.test.ts
+  skip: only "npm run test:all -- balancers" applies this module
 - cluster_endpoint: {}
-  elsewhere: test/lab/migrate-balancers.test.ts
+  skip: only "npm run test:all -- balancers" applies this module
 - endpoint_users: {}
-  elsewhere: test/lab/migrate-balancers.test.ts
+  skip: only "npm run test:all -- balancers" applies this module
 - node_endpoint: {}
-  elsewhere: test/lab/migrate-balancers.test.ts
+  skip: only "npm run test:all -- balancers" applies this module
 - haproxy_config: {}
   story: bootstrap
 - encrypted_secrets: {}

@@ -51,10 +51,11 @@ export function withRow(rows: readonly Row[], row: Row): readonly Row[] {
   );
 }
 
-/** Returns the names of the shipped playbooks, without ".yml". */
+/** Returns the names of the shipped playbooks, without ".yml". Those of the add-ons have suites in place of stories. */
 export const shippedPlaybooks = (project: string): readonly string[] =>
   readdirSync(join(project, 'playbooks'))
     .flatMap((file) => /^(.*)\.yml$/.exec(file)?.[1] ?? [])
+    .filter((name) => !name.includes('addon'))
     .toSorted();
 
 /** Returns the names of the rows that a release needs. */

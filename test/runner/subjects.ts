@@ -6,6 +6,7 @@
 export const subjects: Readonly<Record<string, string>> = {
   'playbooks/add-control-plane.yml': 'stories:add-control-plane membership kills',
   'playbooks/add-worker.yml': 'stories:add-worker',
+  'playbooks/addons.yml': 'addons addon-safety',
   'playbooks/bootstrap.yml': 'stories:bootstrap running-cluster kills newest benchmarks/lifecycle',
   'playbooks/configure.yml': 'stories:configure',
   'playbooks/defragment-etcd.yml': 'stories:defragment-etcd',
@@ -14,6 +15,7 @@ export const subjects: Readonly<Record<string, string>> = {
   'playbooks/due.yml': 'stories:due',
   'playbooks/etcd-restore.yml': 'stories:etcd-restore restore',
   'playbooks/etcd-snapshot.yml': 'stories:etcd-snapshot',
+  'playbooks/forget-addon.yml': 'addon-safety',
   'playbooks/migrate-balancers.yml': 'stories:migrate-balancers balancers',
   'playbooks/move-endpoint.yml': 'stories:move-endpoint machines/move-endpoint',
   'playbooks/patch-nodes.yml': 'stories:patch-nodes',
@@ -33,10 +35,12 @@ export const subjects: Readonly<Record<string, string>> = {
   'playbooks/rotate-encryption-key.yml': 'stories:rotate-encryption-key',
   'playbooks/schedule-backups.yml': 'stories:schedule-backups',
   'playbooks/uncordon-node.yml': 'stories:uncordon-node',
+  'playbooks/uninstall-addon.yml': 'addons addon-safety',
   'playbooks/update-backends.yml': 'stories:update-backends never-empty kills',
   'playbooks/upgrade.yml': 'stories:upgrade upgrades machines/upgrade newest benchmarks/lifecycle',
   'playbooks/verify-backup.yml': 'stories:verify-backup',
 
+  'playbooks/roles/addon/': 'addon-safety',
   'playbooks/roles/backup/':
     'stories:etcd-snapshot stories:verify-backup stories:schedule-backups stories:etcd-restore',
   'playbooks/roles/balancer/': 'stories:update-backends placements balancers',
@@ -73,6 +77,7 @@ export const subjects: Readonly<Record<string, string>> = {
   'playbooks/roles/upgrade/tasks/emulate.yml': 'stories:reversible-upgrade upgrades',
   'playbooks/roles/verify/': 'stories:bootstrap',
 
+  'src/cluster/addons/': 'addons addon-safety machines/plugin-operator',
   'src/cluster/adoption/': 'adopt kinds kinds-upgraded seed keys',
   'src/cluster/backup/': 'stories:etcd-snapshot stories:verify-backup stories:etcd-restore restore',
   'src/cluster/backup/modules/etcd_snapshot.ts': 'stories:etcd-snapshot',
@@ -102,6 +107,7 @@ export const subjects: Readonly<Record<string, string>> = {
   'src/cluster/guards/': 'stories:restart-control-plane never-empty',
   'src/cluster/guards/availability/': 'stories:update-backends never-empty endpoints',
   'src/cluster/kubeadm-config/': 'stories:configure defaults',
+  'src/cluster/kubeadm-config/dns.ts': 'addons',
   'src/cluster/kubelet/': 'stories:bootstrap stories:repair-nodes',
   'src/cluster/kubelet/modules/kube_node.ts': 'stories:drain-node stories:return-to-service',
   'src/cluster/machine/': 'stories:doctor machines/reboot machines/rhel-like machines/ubuntu-like',
@@ -177,6 +183,7 @@ export const subjects: Readonly<Record<string, string>> = {
 
   'test/clients/': 'lab stories:bootstrap',
   'test/k8s/': 'stories:drain-node',
+  'test/k8s/addon-charts.ts': 'addons addon-safety',
   'test/k8s/adoptions.ts': 'kinds kinds-upgraded',
   'test/k8s/by-hand/': 'adopt kinds kinds-upgraded seed keys',
   'test/k8s/health/': 'health',
@@ -201,6 +208,7 @@ export const subjects: Readonly<Record<string, string>> = {
   'test/rig/cluster.ts': 'stories:drain-node',
   'test/rig/lab.ts': 'lab',
   'test/rig/laws.ts': 'modules',
+  'test/rig/lone-control-plane.ts': 'addon-safety machines/plugin-operator',
   'test/rig/lose-none.ts': 'never-empty',
   'test/rig/never-empty.ts': 'never-empty',
   'test/vagrant/': 'vagrant',

@@ -38,13 +38,15 @@ export const suites: readonly Suite[] = [
 
   suite('system', 'never-empty', 'lab/never-empty'),
   suite('system', 'modules', 'lab/laws'),
-  suite('system', 'balancers', 'lab/migrate-balancers'),
   // These two need programs that must be downloaded or installed, which `npm test` never does.
   suite('system', 'ansible', 'cli/ansible-modules', ...unrecorded.map((name) => `oracle/${name}`)),
   suite('system', 'package', 'cli/package', 'cli/nodes', 'cli/collect'),
-  suite('system', 'adopt', 'k8s/adopt'),
   suite('system', 'stories', 'k8s/stories'),
+  suite('system', 'addons', 'k8s/addons'),
 
+  suite('all', 'balancers', 'lab/migrate-balancers'),
+  suite('all', 'adopt', 'k8s/adopt'),
+  suite('all', 'addon-safety', 'k8s/addon-safety'),
   suite('all', 'demo', 'k8s/demo'),
   suite('all', 'defaults', 'k8s/defaults'),
   suite('all', 'worst-day', 'k8s/worst-day'),

@@ -30,6 +30,7 @@ const counted: Readonly<Record<Name, string>> = {
   registeredBytes: 'output of a command with `register`',
   registeredLines: 'lines of that output',
   shownBytes: 'output of a command without `register`; hlb leaves out the middle of a longer one',
+  addonObjects: 'objects of one add-on, whose record must fit into a Secret',
   keptRuns: 'runs that `hlb runs` keeps; hlb removes older ones that no later run needs',
   eventLogCharacters: 'characters of events that are kept for the report of a run; the report says if some are missing',
 };

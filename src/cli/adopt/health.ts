@@ -1,3 +1,7 @@
+import { type AddonFacts, addonObstacles, readAddonFacts } from '../../cluster/addons/compatibility.ts';
+import { answerOf, questionsOf as inquiryQuestions } from '../../cluster/addons/inquiry.ts';
+import { onCluster } from '../../cluster/model/finding.ts';
+import { err } from '../../core/result.ts';
 import { type Draft, firstDraft, modelsOf, withEntries } from '../../cluster/adoption/draft.ts';
 import type { FoundCluster } from '../../cluster/adoption/found.ts';
 import type { Entry } from '../../cluster/kubeadm-config/fields.ts';
@@ -34,6 +38,8 @@ export interface Health {
   readonly next: string;
   /** What would stop upgrade.yml on the way there. Packages and images are not tried. */
   readonly obstacles: readonly string[];
+  /** The releases of Helm. */
+  readonly releases: AddonFacts['releases'];
 }
 
 /** The checks would read files of the project for these. */
@@ -96,6 +102,13 @@ export async function healthOf(
   } as const;
   const ofRollout = rollout.ok ? judgeDisruption({ ...rollout.value, ...view }).obstacles : [];
   const isAllowed = allowancesOf(cluster, [...nodes.values()]);
+  const read = await ask(contact.shell, {
+    observe: (seen) => inquiryQuestions(seen, readAddonFacts),
+    read: (seen) => answerOf(seen, readAddonFacts),
+  });
+  const addons = read.ok ? read.value : err(read.error.message);
+  if (!addons.ok) unchecked.push(`hlb could not check the releases of Helm: ${addons.error}`);
+  const ofAddons = addons.ok ? onCluster(addonObstacles(addons.value, running, next)) : [];
   const size = await ask(contact.shell, etcdSize);
   const refusals = judgeMachines(cluster, machines.flat(), 'upgrade', now()).filter(({ refuses }) => refuses);
   return {
@@ -106,9 +119,10 @@ export async function healthOf(
     down: new Map(states.flatMap(([name, { state }]) => (state?.api_ready === false ? [[name, state.problem]] : []))),
     answering: new Map(ways.map((way) => [way.endpoint, [...serversThrough(way)]])),
     next,
+    releases: addons.ok ? addons.value.releases : [],
     obstacles: [
       ...findingTexts(refusals),
-      ...findingTexts(ofRollout.filter((one) => !isAllowed(one))),
+      ...findingTexts([...ofRollout, ...ofAddons].filter((one) => !isAllowed(one))),
       ...(rollout.ok ? [] : [`hlb could not check the workloads: ${rollout.error.message}`]),
       ...unchecked,
     ],

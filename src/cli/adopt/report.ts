@@ -238,6 +238,17 @@ function unequal(found: FoundCluster): readonly Section[] {
   return [{ title: 'Differences between the control planes', items }];
 }
 
+function helmReleases({ releases }: Health): readonly Section[] {
+  const items = listing(
+    'plain',
+    'These releases stay yours. To let hlb manage one, add it to "addons" with its name and its namespace, and run "hlb apply --allow addon/takeover:NAME":',
+    releases.map(
+      ({ name, namespace, chart, version }) => `${name}: the chart ${chart} ${version} in the namespace ${namespace}`,
+    ),
+  );
+  return items.length === 0 ? [] : [{ title: 'Helm releases', items }];
+}
+
 function nextUpgrade({ nodes }: FoundCluster, { next, obstacles }: Health, imported: Imported | undefined): Section {
   const copies = reachedOf(nodes).flatMap(({ name, host }) => {
     const files = rivalManifests(host.manifests);
@@ -288,6 +299,7 @@ export function clusterReport(
     dates(found, health, now),
     etcdSection(found, health),
     ...unequal(found),
+    ...helmReleases(health),
     nextUpgrade(found, health, imported),
   ];
 }

@@ -92,6 +92,7 @@ export function addPlan(program: Command, system: System, end: End): void {
     .option('-l, --limit <pattern>', 'change only the hosts of this pattern; guards still ask all hosts')
     .optionsGroup('Look:')
     .option('--exit-code', 'without playbooks: exit code 10 for pending changes or drift')
+    .option('-D, --diff', 'without playbooks: show the changes to the objects of add-ons')
     .option('--out <file>', 'without playbooks: save the plan for "hlb apply --plan"')
     .option('--what-if <host=state>', 'suppose that a host is down, or up, such as cp2=down; repeatable', collect);
   addReadOnlyOptions(command, 'the plan as JSON')
@@ -131,7 +132,7 @@ export function addApply(program: Command, system: System, end: End): void {
     .optionsGroup('Run:')
     .option('-y, --yes', 'do not ask')
     .option('-l, --limit <pattern>', 'only the pending changes of these hosts')
-    .option('-D, --diff', 'show what changes in files')
+    .option('-D, --diff', 'show what changes in files and objects')
     .option('--plan <file>', 'run only if the plan still equals the one that "hlb plan --out" has saved')
     .option('-f, --forks <count>', 'how many hosts to work on at once', positiveInteger, 20);
   addDeadlineOption(addLockOption(command), system.clock);

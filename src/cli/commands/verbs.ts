@@ -11,10 +11,12 @@ const argumentTexts: Readonly<Record<NonNullable<Verb['argument']>, string>> = {
   '[hosts...]': 'hosts or groups of the inventory',
   '[version]': 'such as v1.35.1; by default "kubernetes_version" of the inventory',
   '[file]': 'a backup or a plain snapshot; by default the newest backup',
+  '<addon>': 'the name that it had in "addons"',
 };
 
 export function addVerbs(program: Command, system: System, end: End): void {
   program.command('rotate').description('replace the CA of the cluster, or the encryption key of its Secrets');
+  program.command('addon').description('uninstall or forget an add-on that has left the inventory');
   for (const verb of verbs) {
     const [first = '', second] = verb.name.split(' ');
     const parent = program.commands.find((one) => one.name() === first) ?? program;

@@ -4,6 +4,7 @@ import { changesWhatGuardsCount } from '../../cluster/rules/order.ts';
 import type { Judged } from '../../cluster/rules/judge.ts';
 import { blockingIn, type DueWork } from '../../cluster/rules/work.ts';
 import { hasErrors } from '../../core/diagnostic.ts';
+import { Diff } from '../../core/events.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
 import type { Redactor } from '../../core/redact.ts';
 import type { RunContext } from '../../engine/context.ts';
@@ -33,6 +34,7 @@ import type { PreviewedWork } from './text.ts';
 
 export interface DueOptions extends InputOptions, OutputOptions, ReachOptions {
   readonly limit?: string;
+  readonly diff?: true;
   /** Set for a plan that is saved, or compared with a saved one. */
   readonly binds?: { readonly file: string; readonly saved?: BoundInputs };
 }
@@ -96,7 +98,12 @@ export async function findDue(
       // The checks of a later playbook may fail only because an earlier one has not run yet.
       const isNext = one.kind === 'due' && !work.some(({ kind }) => kind === 'due');
       // "hlb apply" runs only what is due, so a saved plan does not bind the inputs of the rest.
-      const own = { ...(one.kind === 'due' ? runOptions : usual), playbooks, ...(only && { limit: only }) };
+      const own = {
+        ...(one.kind === 'due' ? runOptions : usual),
+        playbooks,
+        diff: options.diff === true,
+        ...(only && { limit: only }),
+      };
       work.push(isEarly ? one : { ...one, margin: await preview(own, preparer, isNext) });
     }
     const inputs =
@@ -120,7 +127,7 @@ function idOf(work: readonly PreviewedWork[], redactor: Redactor): string {
       ? [
           playbook,
           vars,
-          margin?.impact?.filter((line) => line.startsWith('Will be interrupted')),
+          margin?.impact?.filter((line) => /^Will (be interrupted|delete)/.test(line)),
           ...hosts.map(({ host, reason }) => `${host} ${reason}`).sort(),
         ]
       : [],
@@ -128,15 +135,19 @@ function idOf(work: readonly PreviewedWork[], redactor: Redactor): string {
   return hashOf('sha256', redactor.text(JSON.stringify(due))).slice(0, 16);
 }
 
-const Drains = z.object({ impact: z.array(z.string()) });
+/** What the checks of a playbook announce. */
+const Announced = z.object({ impact: z.array(z.string()), diffs: z.array(Diff).default([]) });
 
 /** Without warnings: nothing was done yet, so groups that the playbook makes are still missing. */
 async function preview(options: RunOptions, preparer: ReadOnlyRun['preparer'], isNext: boolean): Promise<Margin> {
   let impact: readonly string[] | undefined;
-  const emit: RunOptions['emit'] = (event) => {
-    if (event.type === 'host-result') impact ??= Drains.safeParse(event.result).data?.impact;
+  const diffs: Diff[] = [];
+  const hear: RunOptions['emit'] = (event) => {
+    const announced = event.type === 'host-result' ? Announced.safeParse(event.result).data : undefined;
+    impact ??= announced?.impact;
+    diffs.push(...(announced?.diffs ?? []));
   };
-  const context = createRunContext({ ...options, emit });
+  const context = createRunContext({ ...options, emit: () => undefined });
   try {
     const refusals: string[] = [];
     const check = async (checking: RunContext, play: Play): Promise<void> => {
@@ -146,15 +157,16 @@ async function preview(options: RunOptions, preparer: ReadOnlyRun['preparer'], i
           refusals.push(stopped.failure.message);
     };
     const prepare = preparer(context);
-    const rollouts = await previewRollouts(context, [], check, async (play) => {
+    const prepareAndNote = async (play: Play): Promise<void> => {
       const plan = await prepare(play);
       const refusal = refusalText(plan?.findings ?? []);
       if (refusal !== undefined) refusals.push(refusal);
       else if (plan?.impact.length) impact ??= plan.impact;
-    });
+    };
+    const rollouts = await previewRollouts(context, [], check, prepareAndNote, hear);
     if (isNext && refusals[0] !== undefined) return { refused: refusals[0] };
     return rollouts.ok
-      ? { ...marginIn(rollouts.value), ...(impact && { impact }) }
+      ? { ...marginIn(rollouts.value), ...(impact && { impact }), ...(diffs.length > 0 && { diffs }) }
       : { refused: rollouts.error.message };
   } finally {
     await context.pool.close();

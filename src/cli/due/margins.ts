@@ -1,12 +1,15 @@
 import { z } from 'zod';
+import type { Diff } from '../../core/events.ts';
 import type { RolloutPreview } from '../../engine/rollout/dry-run.ts';
 
 const Numbers = z.object({ weakest: z.object({ node: z.string(), keeps: z.array(z.string()) }) });
 
 /** What the rollouts of a playbook would do to the balancers. */
 export interface Margin {
-  /** What the drains will do to workloads, in lines. */
+  /** What the drains will do to workloads, or what the change of an add-on deletes, in lines. */
   readonly impact?: readonly string[];
+  /** With `--diff`: the changes to objects. */
+  readonly diffs?: readonly Diff[];
   /** The lowest number of live API servers behind a balancer; absent if no batch changes it. */
   readonly lowest?: { readonly node: string; readonly live: number };
   /** Why a guard would refuse a batch, and what helps. */

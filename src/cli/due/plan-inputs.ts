@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { createReadStream, existsSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
+import { addonsOf, isLocal } from '../../cluster/addons/addon.ts';
 import { authoritiesOf } from '../../cluster/containerd/registries.ts';
 import { getOrAdd } from '../../core/memo.ts';
 import { tried } from '../../core/result.ts';
@@ -130,6 +131,7 @@ function filesInSettings(hosts: readonly DescribedHost[]): readonly string[] {
     cluster.kubeadm_patches,
     cluster.network_plugin,
     cluster.offline_folder,
+    ...addonsOf(cluster).flatMap(({ source }) => (isLocal(source) ? source.location : [])),
     ...hosts.flatMap(({ node }) => [node.kube_vip_manifest, ...authoritiesOf(node).values()]),
   ]
     .filter((path) => path !== '')

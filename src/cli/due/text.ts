@@ -4,6 +4,7 @@ import { printable, printableLine } from '../../core/printable.ts';
 import { wrapped } from '../../core/wrapped.ts';
 import { shellQuote } from '../../language/python/shell-quote.ts';
 import { counted, inOrder, someNames } from '../../report/counted.ts';
+import { diffText } from '../../report/unified-diff.ts';
 import { variableText } from '../input/extra-vars.ts';
 import { nextCommand, optionsForOperation } from '../play/next-command.ts';
 import { blockingIn, type DueWork } from '../../cluster/rules/work.ts';
@@ -105,7 +106,7 @@ function driftLines(drift: readonly DueWork[], options: string, paint: Paint): r
 export function itemLines(one: PreviewedWork, options: string, lead: string, paint: Paint): readonly string[] {
   const indent = ' '.repeat(lead.length);
   const command = commandOf(one, options) ?? one.advice;
-  const { lowest, refused, impact = [] } = one.margin ?? {};
+  const { lowest, refused, impact = [], diffs = [] } = one.margin ?? {};
   const reasons = reasonsOf(one, paint);
   // Changed settings are a list below the name of their playbook.
   const inHeading = one.hosts[0]?.change === undefined ? 1 : 0;
@@ -124,6 +125,7 @@ export function itemLines(one: PreviewedWork, options: string, lead: string, pai
   ];
   return [
     ...text.flatMap((line) => wrapped(line, `${indent}  `, paint)),
+    ...diffs.flatMap((diff) => diffText(diff, paint)).map((line) => indent + line),
     ...(command === undefined ? [] : [`${indent}${command}`]),
   ];
 }
@@ -138,7 +140,7 @@ function reasonsOf({ hosts }: DueWork, { page }: Paint): readonly string[] {
   return [...byReason].map(([reason, all]) => {
     const names = inOrder([...new Set(all.map(({ host }) => host))]);
     const change = all[0]?.change;
-    if (change === undefined) return `${someNames(names, 5)}: ${reason}`;
+    if (change === undefined) return names[0] === '' ? reason : `${someNames(names, 5)}: ${reason}`;
     if (change.of === 'cluster') return `${reason}; ${change.effect}`;
     const counts = ['control plane', 'worker'].flatMap((role) => {
       const count = all.filter((one) => one.change?.of === role).length;
@@ -160,6 +162,7 @@ export function dueJson(one: PreviewedWork, given: string): object {
     lowest: margin?.lowest ?? null,
     refused: margin?.refused ?? null,
     ...(margin?.impact && { impact: margin.impact }),
+    ...(margin?.diffs && { diffs: margin.diffs }),
     command: commandOf(one, given) ?? null,
     ...(one.advice !== undefined && { advice: one.advice }),
   };

@@ -44,7 +44,9 @@ function pagesOf(name: string): readonly Page[] {
   const guard = builtinGuards.find((one) => one.name === name);
   const called = functions.find((one) => one.name === name);
   const setting = settings.get(name);
+  const topic = name === 'dns' ? [...settings.values()].filter((one) => one.name.startsWith('dns_')) : [];
   return [
+    ...topic.map(settingPage),
     ...shippedPlaybooks().flatMap((one) => (one.name === name ? playbookPage(one) : [])),
     ...(name === 'settings' ? [settingsPage()] : []),
     ...(setting === undefined ? [] : [settingPage(setting)]),

@@ -3,7 +3,16 @@ import { covers } from '../../cluster/operations/gate.ts';
 /** These allowances describe the machines, so every later command on this cluster needs them too. */
 const lasting = ['host/unreachable', 'node/unknown', 'unsupported'];
 /** These accept the loss of data or of hand edits, or vouch for a file or a machine. They hold for one operation only. */
-const oneTime = ['host/lost', 'node/reinstalled', 'node/removed', 'backup', 'change', 'drift', 'upgrade/downgrade'];
+const oneTime = [
+  'host/lost',
+  'node/reinstalled',
+  'node/removed',
+  'backup',
+  'change',
+  'drift',
+  'addon',
+  'upgrade/downgrade',
+];
 
 /** These playbooks install software or apply settings, so they meet hand edits and what the operator has installed. */
 const configuring = [
@@ -21,7 +30,8 @@ const configuring = [
 /** The playbooks whose pending work depends on a one-time allowance. A repair that needs one brings its own. */
 const readers: Readonly<Record<string, readonly string[]>> = {
   change: configuring,
-  drift: configuring,
+  drift: [...configuring, 'addons.yml'],
+  addon: ['addons.yml', 'bootstrap.yml'],
   'node/reinstalled': ['add-worker.yml', 'bootstrap.yml'],
   'node/removed': ['add-control-plane.yml', 'add-worker.yml', 'bootstrap.yml'],
   'backup/two-cas': ['upgrade.yml'],

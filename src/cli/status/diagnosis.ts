@@ -1,4 +1,6 @@
 import { z } from 'zod';
+import { AddonRow } from '../../cluster/addons/row.ts';
+import { fromData } from '../../core/value.ts';
 import { LastBackup } from '../../cluster/backup/schedule.ts';
 import { KeptFolder } from '../../cluster/etcd/kept-data.ts';
 import type { Diagnosis } from '../../cluster/guards/availability/diagnosed-status.ts';
@@ -20,6 +22,8 @@ export const backupsPlay = `- hosts: control_plane
     - backup_schedule: {state: compared}
       when: hlb_cluster.backup_hours > 0
     - etcd_kept_data: {}
+    - addon_info: {}
+      when: inventory_hostname == hlb_survey.contact and inventory_hostname in hlb_survey.ready
 `;
 
 /** What `backup_schedule` reports of a control plane. */
@@ -27,6 +31,8 @@ const Schedule = z.object({ is_scheduled: z.literal(true), last_good: LastBackup
 
 /** What `etcd_kept_data` reports of it. */
 const Kept = z.object({ folders: z.array(KeptFolder) });
+
+const Addons = z.object({ addons: z.array(AddonRow) });
 
 /** These questions cost a control plane much more than those of the guards, so `--watch` asks them less often. */
 const validMs = 30_000;
@@ -63,20 +69,26 @@ async function diagnose(
   const findings = cluster === undefined ? judged.findings : failedRepairs.mark(cluster, judged.findings);
   const failed: { host: string; reason: string }[] = [];
   const kept = new Map<string, readonly KeptFolder[]>();
+  const addons: AddonRow[] = [];
   const emit = (event: Event): void => {
     if (event.type !== 'host-result') return;
     const folders = Kept.safeParse(event.result).data?.folders;
     if (folders !== undefined && folders.length > 0) kept.set(event.host, folders);
+    addons.push(...(Addons.safeParse(event.result).data?.addons ?? []));
     const schedule = Schedule.safeParse(event.result).data;
     if (schedule !== undefined) backups.set(event.host, schedule.last_good);
     if (event.failure !== undefined) failed.push({ host: event.host, reason: event.failure.message });
   };
   // A new state for each host, since one that has failed would take no part in the next play.
-  await runPlay({ ...createRunContext({ ...options, emit, limit: new Set(judged.joined) }), pool }, play);
+  await runPlay(
+    { ...createRunContext({ ...options, emit, limit: new Set(judged.joined) }), pool, survey: fromData(judged) },
+    play,
+  );
   const lost = hosts.value.flatMap(({ node }) => (node.skipped && !node.is_control_plane ? node.name : []));
   return {
     backups,
     kept,
+    addons,
     broken: workOf(findings.filter(({ kind }) => kind === 'broken')),
     failed,
     lost,

@@ -7,7 +7,7 @@ import type { Output, System } from '../../system/system.ts';
 import { dueJson, dueText, warningText } from '../due/text.ts';
 import { statusJson } from './json.ts';
 import type { StatusOptions } from './options.ts';
-import { backupLine, keptLine, statusText, upkeepLines } from './text.ts';
+import { addonLines, backupLine, keptLine, statusText, upkeepLines } from './text.ts';
 
 const csi = '\u001b[';
 /** Switches to the alternate screen, hides the cursor and disables line wrapping. */
@@ -82,7 +82,7 @@ async function watch(observe: () => Promise<DiagnosedStatus>, showing: Showing):
 }
 
 function linesOf(status: DiagnosedStatus, { options, given, system, redactor }: Showing): readonly string[] {
-  const { broken, backups, overview } = status;
+  const { broken, backups, overview, addons = [] } = status;
   const kept = [...(status.kept ?? [])].toSorted(([one], [other]) => one.localeCompare(other));
   const [newest] = [...backups]
     .flatMap(([host, last]) => (last === undefined ? [] : [{ host, ...last }]))
@@ -97,6 +97,7 @@ function linesOf(status: DiagnosedStatus, { options, given, system, redactor }: 
             ...(backups.size > 0 && { backup: newest ?? null }),
             ...(kept.length > 0 && { previous_etcd_data: Object.fromEntries(kept) }),
             ...(overview && { cluster: { ...overview, notices: overview.notices.map((one) => dueJson(one, given)) } }),
+            ...(addons.length > 0 && { addons }),
             broken: broken.map((one) => dueJson(one, given)),
           }),
         ]
@@ -105,6 +106,7 @@ function linesOf(status: DiagnosedStatus, { options, given, system, redactor }: 
           ...(overview === undefined ? [] : upkeepLines(overview, backups.size > 0)),
           ...(backups.size === 0 ? [] : [backupLine(newest, paint)]),
           ...kept.map(([host, folders]) => keptLine(host, folders)),
+          ...addonLines(addons, paint),
           ...(broken.length === 0
             ? warningText(overview?.notices ?? [], given, paint)
             : ['', ...dueText(broken, given, paint)]),

@@ -1,4 +1,5 @@
 import { stripVTControlCharacters } from 'node:util';
+import type { AddonRow } from '../../cluster/addons/row.ts';
 import { ageText, type LastBackup } from '../../cluster/backup/schedule.ts';
 import { formatKeptFolders, type KeptFolder } from '../../cluster/etcd/kept-data.ts';
 import { type Paint, painter } from '../../core/paint.ts';
@@ -86,6 +87,15 @@ export function backupLine(last: (LastBackup & { readonly host: string }) | unde
 
 export const keptLine = (host: string, folders: readonly KeptFolder[]): string =>
   line('old etcd', `${host}: ${formatKeptFolders(folders)}`);
+
+export function addonLines(addons: readonly AddonRow[], paint: Paint): readonly string[] {
+  const rows = addons.map(({ name, version, state, detail }) => [
+    printableLine(name),
+    printableLine(version ?? '-'),
+    paint(state === 'ready' ? 'green' : 'yellow', printableLine(detail === '' ? state : `${state}: ${detail}`)),
+  ]);
+  return tableLines(rows).map((row) => line('add-on', row));
+}
 
 /** Returns the rows of a node. The first row also contains the values that apply to the whole node. */
 function nodeRows(node: NodeStatus, paint: Paint): readonly (readonly string[])[] {

@@ -80,6 +80,7 @@ export async function runVerb(
     ...verb.sets,
     ...(verb.name === 'reboot' && hosts.length > 0 && { reboot_all: true }),
     kubernetes_version: version,
+    addon: verb.argument === '<addon>' ? first : undefined,
     snapshot: fromHere(file),
     identity: fromHere(z.string().optional().parse(values['identity'])),
   };

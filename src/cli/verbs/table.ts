@@ -5,7 +5,7 @@ import { shippedPlaybook } from '../shipped-playbooks.ts';
 export interface Verb {
   /** The words after "hlb". */
   readonly name: string;
-  readonly argument?: '<hosts...>' | '[hosts...]' | '[version]' | '[file]';
+  readonly argument?: '<hosts...>' | '[hosts...]' | '[version]' | '[file]' | '<addon>';
   readonly summary: string;
   /** The main case comes first. run.ts chooses among several. */
   readonly playbooks: readonly [string, ...string[]];
@@ -112,6 +112,20 @@ export const verbs: readonly Verb[] = [
     examples: { '': 'rewrite all Secrets with a new key' },
   },
   {
+    name: 'addon uninstall',
+    argument: '<addon>',
+    summary: 'delete the objects of an add-on whose entry was removed',
+    playbooks: ['uninstall-addon.yml'],
+    examples: { 'shop --dry-run': 'list the objects', shop: 'delete them' },
+  },
+  {
+    name: 'addon forget',
+    argument: '<addon>',
+    summary: 'leave an add-on whose entry was removed in the cluster, and stop reporting it',
+    playbooks: ['forget-addon.yml'],
+    examples: { shop: 'after Flux has taken it over' },
+  },
+  {
     name: 'reset',
     summary: 'delete the cluster and its data from every host',
     playbooks: ['reset.yml'],
@@ -122,7 +136,11 @@ export const verbs: readonly Verb[] = [
 /** Returns the inputs of the verb's operations that become flags: `reboot_all` is `--all`, `keep_pods_in` is `--keep-pods-in`. */
 export function flagsOf({ playbooks, sets = {}, argument }: Verb) {
   const inputs = new Map(playbooks.flatMap((one) => shippedPlaybook(one).inputs).map((one) => [one.name, one]));
+  const ofArgument = { '[file]': 'snapshot', '<addon>': 'addon' };
   return [...inputs.values()]
-    .filter(({ name }) => !(name in sets) && !(name === 'snapshot' && argument === '[file]'))
+    .filter(
+      ({ name }) =>
+        !(name in sets) && !Object.entries(ofArgument).some((one) => one[0] === argument && one[1] === name),
+    )
     .map((input) => ({ ...input, flag: `--${input.name.replace(/^.*_all$/, 'all').replaceAll('_', '-')}` }));
 }

@@ -5,15 +5,16 @@ import { fullImageName } from '../model/image-name.ts';
 import type { ClusterModel } from '../model/settings/model.ts';
 import { type ImageList, storedFiles } from '../offline/contents.ts';
 import { kubeadmList, needsOf } from '../offline/needs.ts';
-import { pluginFile, pluginList } from '../offline/plugin.ts';
+import { addonList, allAddons } from '../offline/addons.ts';
 import { imagesOf } from '../offline/select.ts';
+import { perObject } from '../../core/memo.ts';
 import type { Diagnostic } from '../../core/diagnostic.ts';
 import { collectDownload } from './downloads.ts';
-import { type Folder, openFolder, sha256Of } from './folder.ts';
+import { type Folder, openFolder } from './folder.ts';
 import { collectImage } from './images.ts';
 import type { Job, Target } from './job.ts';
 import { collectPackages, kubeadmImages } from './packages.ts';
-import { collectCharts, pluginImages } from './plugin.ts';
+import { addonImages, collectCharts, localChecksum } from './addons.ts';
 import { diagnosticIn } from './problem.ts';
 import type { Tools } from './tools.ts';
 
@@ -26,19 +27,18 @@ async function collectList(folder: Folder, { key }: ImageList, list: () => Promi
 /** Collects what the hosts need if they have one system and one version of Kubernetes. */
 async function collectFor(tools: Tools, job: Job, cluster: ClusterModel, target: Target): Promise<void> {
   const { folder } = tools;
-  const file = pluginFile(cluster);
-  const pluginChecksum = file === undefined ? undefined : await sha256Of(file);
-  const needs = job.nodes.map((node) =>
-    needsOf(cluster, node, target.system, { packages: job.packages, pluginChecksum }),
-  );
+  const checksumOf = perObject(localChecksum);
+  const needs = job.nodes.map((node) => needsOf(cluster, node, target.system, { packages: job.packages, checksumOf }));
   for (const kubernetes of new Set(needs.map((one) => one.kubernetes))) {
     const names = needs.filter((one) => one.kubernetes === kubernetes).flatMap(({ packages }) => packages);
     if (kubernetes !== '' || names.length > 0) await collectPackages(tools, cluster, target, kubernetes, names);
   }
   await collectList(folder, kubeadmList(cluster), () => kubeadmImages(tools, cluster, target));
   await collectCharts(tools, cluster);
-  const ofPlugin = pluginList(cluster, pluginChecksum);
-  if (ofPlugin !== undefined) await collectList(folder, ofPlugin, () => pluginImages(tools, cluster));
+  for (const addon of allAddons(cluster)) {
+    const list = addonList(cluster, addon, checksumOf);
+    if (list !== undefined) await collectList(folder, list, () => addonImages(tools, cluster, addon));
+  }
   const downloads = new Map(needs.flatMap((one) => one.downloads).map((one) => [one.source, one]));
   for (const download of downloads.values()) await collectDownload(tools, download);
   for (const name of new Set(needs.flatMap((one) => imagesOf(folder.contents(), one))))

@@ -144,7 +144,7 @@ function programIntrusions(host: ContainerdHost, downloads: readonly Release[], 
     .filter(({ program }) => record.programs[program] === undefined)
     .flatMap((one) => releaseFiles[one.program].map((file) => ({ ...one, file })))
     .filter(({ file }) => host.localPrograms.includes(file));
-  const takesOver = downloads.length > 0 && host.hasDocker && record.programs['containerd'] === undefined;
+  const isNetworkPlugin = downloads.length > 0 && host.hasDocker && record.programs['containerd'] === undefined;
   const why = 'Docker runs on this containerd, and "containerd_version" names another one';
   return [
     ...replaced.map(({ program, version, file }) =>
@@ -153,7 +153,7 @@ function programIntrusions(host: ContainerdHost, downloads: readonly Release[], 
         `hlb did not install it, and the inventory asks for ${program} ${version}`,
       ),
     ),
-    ...(takesOver ? [{ kind: 'unit', name: 'containerd.service', action: 'replace', why } as const] : []),
+    ...(isNetworkPlugin ? [{ kind: 'unit', name: 'containerd.service', action: 'replace', why } as const] : []),
   ];
 }
 

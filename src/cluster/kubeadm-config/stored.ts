@@ -7,6 +7,7 @@ import type { ClusterModel } from '../model/settings/model.ts';
 import { AddOnPods } from '../model/settings/kubernetes.ts';
 import { amountOf } from '../workloads/state.ts';
 import { type ClusterTarget, compare, type Comparison, type FieldsByTarget } from './comparison.ts';
+import { type DnsCluster, dnsOverrides } from './dns.ts';
 import { hasAddOn } from './documents.ts';
 import { clusterEntries, documentIn, type Entry, fieldsOf, leaves, Mapping, pathOf } from './fields.ts';
 import { proxyPatchTarget } from './files.ts';
@@ -21,8 +22,10 @@ export interface Stored {
 
 export interface AddOn {
   readonly image: string;
-  /** The fields that `addon_overrides` can set. */
+  /** The fields that `addon_overrides` and the settings of DNS can set. */
   readonly overridable: JsonObject;
+  /** Of a rendered CoreDNS: those of these fields that the inventory states. */
+  readonly stated?: JsonObject;
   /** A hash of the patches of its Deployment or DaemonSet; empty or absent without any. */
   readonly patches?: string;
 }
@@ -30,6 +33,7 @@ export interface AddOn {
 export const ConfigMap = z.object({ data: z.record(z.string(), z.string()) });
 export const Workload = z.object({
   spec: z.object({
+    replicas: z.int().optional(),
     template: z.object({
       spec: z
         .object({ containers: z.tuple([z.object({ image: z.string(), resources: Mapping.default({}) })], z.unknown()) })
@@ -67,11 +71,7 @@ export const objectsPrintedIn = (output: string): readonly JsonObject[] =>
     .map((text) => documentIn(text, Mapping))
     .filter((object) => object !== undefined);
 
-export function renderedByKubeadm(
-  output: string,
-  patches: string,
-  overrides: ClusterModel['addon_overrides'] = {},
-): Stored | undefined {
+export function renderedByKubeadm(output: string, patches: string, cluster: DnsCluster): Stored | undefined {
   const objects = objectsPrintedIn(output);
   const find = (kind: string, name: string): unknown =>
     objects.find(
@@ -85,12 +85,16 @@ export function renderedByKubeadm(
   const configuration = data('kube-proxy', 'config.conf');
   const proxy = Workload.safeParse(find('DaemonSet', 'kube-proxy')).data;
   const dns = Workload.safeParse(find('Deployment', 'coredns')).data;
+  const Corefile = data('coredns', 'Corefile') ?? '';
+  const stated = dnsOverrides(cluster, Corefile);
   return {
     clusterConfiguration,
     kubeletConfiguration,
     kubeProxy:
-      proxy && configuration !== undefined ? { configuration, ...addOnOf(proxy, overrides['kube-proxy']) } : undefined,
-    coreDns: dns && { ...addOnOf(dns, { Corefile: data('coredns', 'Corefile') ?? '', ...overrides.coredns }), patches },
+      proxy && configuration !== undefined
+        ? { configuration, ...addOnOf(proxy, cluster.addon_overrides['kube-proxy']) }
+        : undefined,
+    coreDns: dns && { ...addOnOf(dns, { Corefile, ...stated }), stated, patches },
   };
 }
 
@@ -157,6 +161,10 @@ export function compareStored(
       // Another tag comes with an upgrade, after its last control plane.
       return kind !== 'image' || one.edited || hasOwnTag || withoutTag(one.live) !== withoutTag(one.wanted);
     });
-    return [{ ...all, differences }];
+    // The record has no number of replicas until the inventory states one.
+    const isReplicas = (field: string): boolean => pathOf(field).join('.') === 'override.replicas';
+    return [
+      { ...all, differences: differences.map((one) => (isReplicas(one.field) ? { ...one, edited: false } : one)) },
+    ];
   });
 }

@@ -76,6 +76,12 @@ export const risks = {
   'drift/settings': 'Hand edits of the control plane, kubelet and the add-ons are erased.',
   'drift/labels': 'Hand edits of labels and taints are erased.',
   'drift/network': 'Hand edits of the network plugin are erased.',
+  'drift/addon': 'With `:NAME`: hand edits of this add-on are erased.',
+  'addon/takeover': 'With `:NAME`: this add-on takes over a release or objects that hlb has not installed for it.',
+  'addon/data-loss':
+    'With `:NAME`: a change or the removal of this add-on deletes a Namespace, a volume claim, or a CustomResourceDefinition with objects.',
+  'pods/conversion-webhook':
+    'Kubernetes is upgraded while the conversion webhook of a CustomResourceDefinition has no backend.',
   'backup/unverified': 'A plain snapshot is used, whose origin hlb cannot verify.',
   'backup/two-cas': 'A snapshot is saved during a rotation of the CA.',
   'unsupported/system': 'The operating system is not supported.',
@@ -88,6 +94,7 @@ export const risks = {
   'unsupported/flags':
     'The new version removes a flag, a feature gate or an API that a setting names, or locks the gate.',
   'unsupported/apis': 'The new version removes an API that is in use.',
+  'unsupported/addons': 'A Helm release excludes the new version, or uses an API that it removes.',
   'unsupported/disk': 'A disk has too little free space.',
 } as const;
 
@@ -106,15 +113,26 @@ export const obstacles = {
   'images/unavailable': 'A node cannot get an image of the new version.',
   'backup/impossible': 'The operation saves a backup first, and this machine cannot.',
   'drain/blocked': 'Finalizers, two budgets for one pod, a wrong annotation or `maintenance_conditions` stop a drain.',
+  'addon/invalid': 'The chart or the manifest of an add-on cannot be downloaded, read or rendered.',
+  'addon/moved':
+    'An add-on runs in another namespace than its entry has, or has changed between a chart and a manifest.',
+  'addon/pending': 'Another Helm may be at work on the release of an add-on.',
+  'addon/stored-version': 'An add-on drops a version of a CustomResourceDefinition in which etcd may have objects.',
   'upgrade/version': 'The cluster cannot go from its version to the wanted one.',
   'upgrade/left-out': 'The run leaves out nodes that the upgrade needs.',
-  'upgrade/open': 'A reversible upgrade must be finished or undone first.',
+  'upgrade/open': 'An upgrade must be finished first, or undone if it is reversible.',
   'upgrade/alpha-features': 'A flag enables an alpha feature, which rules out a reversible upgrade.',
 } as const;
 export type ObstacleCode = Fault | keyof typeof risks | keyof typeof obstacles;
 
 /** `change:NAME` lets hlb remove, stop or replace a package, a unit or a file of the operator. */
-export type Code = Fault | keyof typeof risks | `${'change' | 'drain/downtime' | 'drain/disruption-budget'}:${string}`;
+export type Code =
+  | Fault
+  | keyof typeof risks
+  | `${'change' | 'drain/downtime' | 'drain/disruption-budget' | (typeof codesOfOneAddon)[number]}:${string}`;
+
+/** These are allowed only with `:NAME`. */
+export const codesOfOneAddon = ['drift/addon', 'addon/takeover', 'addon/data-loss'] as const;
 
 /** How a code differs from the usual fault, which is of one host, blocks every operation, and can be allowed. */
 interface Traits {

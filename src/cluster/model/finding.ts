@@ -22,7 +22,7 @@ export type Repair = z.output<typeof Repair>;
 
 /** Something that `hlb plan` or `hlb doctor` lists for one host. The module `due` describes the fields. */
 export const Finding = z.object({
-  /** Empty for an obstacle of the whole cluster. */
+  /** Empty for an obstacle of the whole cluster, and for an add-on. */
   host: z.string(),
   /** `broken`: the cluster does not work, as `hlb status` reports too. `refused`: hlb cannot apply the inventory. */
   kind: z.enum(['due', 'broken', 'refused', 'optional', 'drift', 'warning']),

@@ -27,6 +27,8 @@ export interface Plugin {
   readonly chart: string;
   /** The version that a cluster gets first. The values below were rendered with it. */
   readonly version: string;
+  /** The oldest and the newest minor version of Kubernetes with which its makers test the series of `version`. */
+  readonly testedWith?: readonly [oldest: number, newest: number];
   readonly namespace: string;
   /** Its file in /etc/cni/net.d. */
   readonly cniFile: string;
@@ -56,6 +58,8 @@ const cilium: Plugin = {
   repository: 'https://helm.cilium.io',
   chart: 'cilium',
   version: '1.20.0',
+  // https://docs.cilium.io/en/stable/network/kubernetes/compatibility/
+  testedWith: [33, 36],
   namespace: 'kube-system',
   cniFile: '05-cilium.conflist',
   agent: 'kube-system/cilium',
@@ -140,6 +144,8 @@ const calico: Plugin = {
   repository: 'https://docs.tigera.io/calico/charts',
   chart: 'tigera-operator',
   version: 'v3.32.1',
+  // https://docs.tigera.io/calico/3.32/getting-started/kubernetes/requirements
+  testedWith: [34, 36],
   namespace: 'tigera-operator',
   cniFile: '10-calico.conflist',
   agent: 'calico-system/calico-node',

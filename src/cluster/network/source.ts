@@ -2,6 +2,7 @@ import { basename, resolve } from 'node:path';
 import type { z } from 'zod';
 import { endpointText, hostOfEndpoint } from '../../core/address.ts';
 import { isJsonObject, type JsonObject } from '../../core/value.ts';
+import { type Addon, type Chart, isUrl, type Manifest, splitReference } from '../addons/addon.ts';
 import { hasAddOn } from '../kubeadm-config/documents.ts';
 import { ClusterModel } from '../model/settings/model.ts';
 import { numbersIn } from '../model/versions.ts';
@@ -12,6 +13,7 @@ import { type ClusterNetwork, type Plugin, plugins } from './plugins.ts';
 /** The fields of `hlb_cluster` that decide the pod network. */
 export const NetworkCluster = ClusterModel.pick({
   accept_unenforced_policies: true,
+  addons: true,
   control_planes: true,
   endpoint: true,
   helm_archive: true,
@@ -20,48 +22,29 @@ export const NetworkCluster = ClusterModel.pick({
   kube_proxy_config: true,
   kubeadm_config: true,
   kubeadm_skip_phases: true,
+  kubernetes_version: true,
   network_plugin: true,
   network_plugin_repository: true,
   network_plugin_values: true,
   network_plugin_version: true,
+  network_seconds: true,
   offline_folder: true,
   pod_subnet: true,
   service_subnet: true,
+  timeout_factor: true,
   vip_address: true,
   vip_name: true,
   workers: true,
 });
 export type NetworkCluster = z.output<typeof NetworkCluster>;
 
-export interface Chart {
-  readonly kind: 'chart';
+export interface PluginChart extends Chart {
   /** Undefined for a chart of the operator's own. */
   readonly plugin: Plugin | undefined;
-  readonly name: string;
-  /** The URL of an archive, or its absolute path on the controller; empty for a chart of a repository. */
-  readonly location: string;
-  /** https:// or oci://; empty for an archive. */
-  readonly repository: string;
-  /** Empty for an archive. */
-  readonly version: string;
-  readonly values: JsonObject;
   readonly release: string;
-  readonly namespace: string;
-  /** A chart of the same repository and version, which is rendered and applied first. */
-  readonly crdChart: string | undefined;
-  /** The images that no manifest of the chart names. */
-  readonly images: readonly string[];
 }
 
-export interface Manifest {
-  readonly kind: 'manifest';
-  /** A URL, or an absolute path on the controller. */
-  readonly location: string;
-}
-
-export type PluginSource = { readonly kind: 'bridge' } | { readonly kind: 'none' } | Manifest | Chart;
-
-export const isUrl = (location: string): boolean => location.includes('://');
+export type PluginSource = { readonly kind: 'bridge' } | { readonly kind: 'none' } | Manifest | PluginChart;
 
 /** `runningVersion` stays unless the inventory names one, so that a release of hlb never upgrades a network. */
 export function pluginSource(cluster: NetworkCluster, runningVersion?: string): PluginSource {
@@ -74,7 +57,6 @@ export function pluginSource(cluster: NetworkCluster, runningVersion?: string): 
     location: '',
     values,
     namespace: 'kube-system',
-    crdChart: undefined,
     images: [],
   } as const;
   if (plugin !== undefined) {
@@ -93,15 +75,14 @@ export function pluginSource(cluster: NetworkCluster, runningVersion?: string): 
     };
   }
   if (given.startsWith('oci://') || (repository !== '' && !/[./]/.test(given))) {
-    const name = basename(given);
-    const from = given === name ? repository : given.slice(0, -name.length - 1);
-    return { ...own, name, repository: from, version: cluster.network_plugin_version, release: name };
+    const named = given.startsWith('oci://') ? splitReference(given) : { repository, name: given };
+    return { ...own, ...named, version: cluster.network_plugin_version, release: named.name };
   }
   const location = isUrl(given) ? given : resolve(cluster.inventory_dir, given);
   // "helm package" writes NAME-VERSION.tgz.
   const name = /^(.+?)(?:-v?\d+\.\d+\.\d+.*)?\.tgz$/.exec(basename(given))?.[1];
   return name === undefined
-    ? { kind: 'manifest', location }
+    ? { kind: 'manifest', location, namespace: 'default', images: [] }
     : { ...own, name, location, repository: '', version: '', release: name };
 }
 
@@ -134,29 +115,23 @@ function mergeValues(base: JsonObject, over: JsonObject): JsonObject {
   return { ...base, ...Object.fromEntries(merged) };
 }
 
-/** Returns how helm names a chart of the repository: its reference, and `--repo`, which an OCI chart has not. */
-export function chartReference({ repository }: Chart, name: string): { readonly ref: string; readonly repo: string } {
-  return repository.startsWith('oci://')
-    ? { ref: `${repository.replace(/\/$/, '')}/${name}`, repo: '' }
-    : { ref: name, repo: repository };
+/** Returns the plugin as the first add-on; undefined for the bridge and for `none`. */
+export function pluginAddon(cluster: NetworkCluster, runningVersion?: string): Addon | undefined {
+  const source = pluginSource(cluster, runningVersion);
+  if (!('location' in source)) return undefined;
+  return {
+    name: source.kind === 'chart' ? source.release : 'network-plugin',
+    source,
+    record: 'hlb-network-plugin',
+    after: [],
+    once: false,
+    seconds: cluster.network_seconds * cluster.timeout_factor || 300,
+    valuesPath: ['network_plugin_values'],
+    remedy: {
+      playbook: 'bootstrap.yml',
+      allow: 'drift/network',
+      change: { of: 'cluster', effect: 'may restart the pods of the network plugin' },
+    },
+    isNetworkPlugin: true,
+  };
 }
-
-/** https://github.com/helm/helm/releases/tag/v4.2.4 */
-const helm = {
-  version: 'v4.2.4',
-  sha256: new Map([
-    ['amd64', 'c306b46f719b0a4da32d0f78ee21bf90ce8d602f15b22ab753f0674d1670a7f3'],
-    ['arm64', '564de2191b881e9f71b5606b25345821ea1682f06ab90499d3ab22b530176da1'],
-  ]),
-};
-
-/** Returns the archive for a host that has no helm; undefined if hlb knows none for the architecture. */
-export function helmDownload(cluster: NetworkCluster, architecture: string) {
-  const sha256 = helm.sha256.get(architecture);
-  const url = `https://get.helm.sh/helm-${helm.version}-linux-${architecture}.tar.gz`;
-  return cluster.helm_archive ?? (sha256 === undefined ? undefined : { url, sha256 });
-}
-
-/** Returns the name under which the folder keeps a chart of the plugin's repository. */
-export const chartArchive = ({ repository, version }: Chart, name: string): string =>
-  `${repository}/${name}-${version}.tgz`;

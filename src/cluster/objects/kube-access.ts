@@ -29,7 +29,7 @@ export const helmAccessParams = {
   binary_path: optional(path(), 'Path of helm on the host; by default it is searched in `PATH` and /usr/local/bin'),
   ...commonParams,
 };
-export type HelmAccess = z.output<z.ZodObject<typeof helmAccessParams>>;
+export type HelmAccess = Partial<z.output<z.ZodObject<typeof helmAccessParams>>>;
 
 export const kubectlAccessParams = {
   ...commonParams,

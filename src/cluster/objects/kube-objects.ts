@@ -1,4 +1,4 @@
-import { type Document, parseAllDocuments, Scalar, stringify, visit } from 'yaml';
+import { type Document, parseAllDocuments, Scalar, stringify, visit, type YAMLError } from 'yaml';
 import { z } from 'zod';
 import type { Diff } from '../../core/events.ts';
 import { jsonOf } from '../../core/json-of.ts';
@@ -33,13 +33,16 @@ export const without = (object: JsonObject, ...keys: readonly string[]): JsonObj
 const manifests = createCache<Result<readonly JsonObject[], string>>(4);
 
 /** Returns the documents of a manifest, without empty ones. An error never quotes the text, which may hold a Secret. */
-export const documentsOf = (text: string): Result<readonly JsonObject[], string> =>
-  manifests(text, () => {
+export const documentsOf = (
+  text: string,
+  mode: 'strict' | 'lenient' = 'strict',
+): Result<readonly JsonObject[], string> =>
+  manifests(`${mode}${text}`, () => {
     const objects: JsonObject[] = [];
     const documents = parseAllDocuments(text, { schema: 'failsafe', merge: true, uniqueKeys: false });
     for (const [at, document] of documents.entries()) {
       const [error] = document.errors;
-      if (error !== undefined) return err(`line ${error.linePos?.[0].line ?? 1} is no valid YAML (${error.code})`);
+      if (error !== undefined && mode === 'strict') return err(syntaxProblem(error, text));
       const value = typed(document);
       if (value === undefined) return err(`document ${at + 1} has an alias or a merge key that cannot be resolved`);
       const object = ParsedObject.safeParse(value);
@@ -48,6 +51,13 @@ export const documentsOf = (text: string): Result<readonly JsonObject[], string>
     }
     return ok(objects);
   });
+
+function syntaxProblem({ linePos, code }: YAMLError, text: string): string {
+  const line = linePos?.[0].line ?? 1;
+  const hasNoBreakSpace = text.split('\n', line).at(-1)?.includes('\u00a0') === true;
+  const cause = hasNoBreakSpace ? 'no-break space, U+00A0' : code.toLowerCase().replaceAll('_', ' ');
+  return `line ${line} is no valid YAML (${cause})`;
+}
 
 /** Gives scalars the types of YAML 1.1, as Ansible and kubectl do: `defaultMode: 0644` is octal. */
 function typed(document: Document): unknown {

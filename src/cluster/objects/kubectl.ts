@@ -68,6 +68,14 @@ export function complaintOf({ code, stderr }: CommandFact): string {
   return lines.at(-1)?.trim() ?? `exit code ${code} without a word`;
 }
 
+export const serverSideApply = (manager = 'hlb'): readonly string[] => [
+  'apply',
+  '--server-side',
+  `--field-manager=${manager}`,
+  '--force-conflicts=true',
+  '--filename=-',
+];
+
 /** Writes these keys of a ConfigMap, and leaves those of other managers. */
 export function applyConfigMap(
   metadata: { readonly name: string; readonly namespace: string },
@@ -75,8 +83,7 @@ export function applyConfigMap(
   options: Partial<Run>,
 ): Run {
   const stdin = JSON.stringify({ apiVersion: 'v1', kind: 'ConfigMap', metadata, data });
-  const words = ['apply', '--server-side', '--field-manager=hlb', '--force-conflicts=true', '--filename=-'];
-  return kubectlRun(adminKubeconfig, words, { stdin, ...options });
+  return kubectlRun(adminKubeconfig, serverSideApply(), { stdin, ...options });
 }
 
 /** Writes one of hlb's ConfigMaps in kube-system. */

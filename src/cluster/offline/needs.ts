@@ -7,10 +7,10 @@ import { systemPackages } from '../model/machine/systems.ts';
 import { releaseOf } from '../model/versions.ts';
 import { imageConfiguration, isOfControlPlane } from './kubeadm.ts';
 import type { ImageList, NeededFile } from './contents.ts';
-import { pluginFiles, pluginList } from './plugin.ts';
+import { addonFiles, addonList, allAddons, type Checksums } from './addons.ts';
 import type { TargetSystem } from './system.ts';
 
-/** The two further fields choose the file and the values of the network plugin. */
+/** The two further fields choose the files and the values of the add-ons. */
 export const OfflineCluster = MachineCluster.extend({
   inventory_dir: z.string().default(''),
   workers: z.array(z.string()).default([]),
@@ -50,8 +50,7 @@ function namedImages(cluster: OfflineCluster, node: MachineNode): readonly strin
 export interface Beside {
   /** Further packages, such as the modules of the host's kernel. */
   readonly packages: readonly string[];
-  /** The checksum of a network plugin that is a file of the controller. */
-  readonly pluginChecksum: string | undefined;
+  readonly checksumOf: Checksums;
 }
 
 export function needsOf(cluster: OfflineCluster, node: MachineNode, system: TargetSystem, beside: Beside): Needs {
@@ -63,7 +62,7 @@ export function needsOf(cluster: OfflineCluster, node: MachineNode, system: Targ
     ({ url, checksum }): NeededFile =>
       checksum.includes('://') ? { source: url, checksums: checksum } : { source: url, sha256: checksum.toLowerCase() },
   );
-  const plugin = pluginList(cluster, beside.pluginChecksum);
+  const ofAddons = allAddons(cluster).flatMap((addon) => addonList(cluster, addon, beside.checksumOf) ?? []);
   // The machine that collects cannot know whether a host has SELinux.
   const ofSystem = systemPackages({ family: system.family, selinux: 'enforcing', module_package: null });
   return {
@@ -81,9 +80,9 @@ export function needsOf(cluster: OfflineCluster, node: MachineNode, system: Targ
     ],
     downloads: [
       ...(isPackaged ? [] : releases),
-      ...(node.is_control_plane ? pluginFiles(cluster, system.architecture) : []),
+      ...(node.is_control_plane ? addonFiles(cluster, system.architecture) : []),
     ],
     images: namedImages(cluster, node).map(fullImageName),
-    lists: [kubeadmList(cluster, node.is_control_plane), ...(plugin === undefined ? [] : [plugin])],
+    lists: [kubeadmList(cluster, node.is_control_plane), ...ofAddons],
   };
 }

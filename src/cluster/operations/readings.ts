@@ -1,5 +1,8 @@
 import { z } from 'zod';
+import type { Result } from '../../core/result.ts';
 import { file } from '../../host/ask.ts';
+import { type AddonFacts, readAddonFacts } from '../addons/compatibility.ts';
+import { answerOf, questionsOf } from '../addons/inquiry.ts';
 import clusterConfig from '../configuration/steps/cluster_config.ts';
 import kubeadmConfig from '../configuration/steps/kubeadm_config.ts';
 import { savedPath } from '../configuration/steps/kubeadm_config/reconfigure.ts';
@@ -38,6 +41,11 @@ const anyExists = (paths: readonly string[]): Reading<boolean> => ({
   read: (seen) => paths.some((path) => seen(file(path)).exists),
 });
 
+const addonsReading: Reading<Result<AddonFacts, string>> = {
+  observe: (seen) => questionsOf(seen, readAddonFacts),
+  read: (seen) => answerOf(seen, readAddonFacts),
+};
+
 /** Lists everything that a planner can ask a host. Most readings are those of the step that later does the work. */
 export const readerOf = (cluster: ClusterModel, bind: Bind) => ({
   exists: bind((_, path: string) => anyExists([path])),
@@ -45,6 +53,7 @@ export const readerOf = (cluster: ClusterModel, bind: Bind) => ({
   disruption: bind((_, questions: DisruptionQuestions) => disruptionReading(cluster, questions)),
   updates: bind((node, refreshes: boolean) => updatesReading(cluster, node, refreshes)),
   offeredVersions: bind((_, minors: readonly number[]) => offersReading(cluster, minors)),
+  addons: bind(() => addonsReading),
   keys: bind(() => resultOf(encryptionInfo, { path: cluster.encryption_file }, KeyState)),
 
   hasUnverifiedSettings: bind(() => anyExists([...components, 'kubelet' as const].map(savedPath))),

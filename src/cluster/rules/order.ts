@@ -19,8 +19,10 @@ export const playbookOrder: readonly string[] = [
   'defragment-etcd.yml',
   'upgrade.yml',
   'rotate-encryption-key.yml',
-  // Last, so that its backup has the results of the others.
+  // Its backup has the results of those above.
   'schedule-backups.yml',
+  // Last, so that an add-on that fails keeps nothing else from running.
+  'addons.yml',
 ];
 
 /** Sorts the due work of shipped playbooks. All other work, such as that of an operator's own checks, keeps its place. */

@@ -291,8 +291,12 @@ async function readTree(
   const info = infoOf(cache, path);
   const { originOf } = cache;
   const top = { path, mode: info.mode & 0o7777, origin: originOf(info) };
+  const read = async (full: string, mode: number): Promise<FileInput> =>
+    withBytes === true || withBytes === relative(path, full)
+      ? inlineFile(full, mode & 0o7777, readFileSync(full))
+      : cachedFile(cache, full, checksums);
   if (!info.isDirectory()) {
-    const file = { ...(await cachedFile(cache, path, checksums)), relative: basename(path), origin: top.origin };
+    const file = { ...(await read(path, info.mode)), relative: basename(path), origin: top.origin };
     return { ...top, isDirectory: false, directories: [], files: [file], links: [] };
   }
   const isLeftOut = leaveOut === undefined ? () => false : leftOutBy(leaveOut);
@@ -310,13 +314,7 @@ async function readTree(
       else if (found.isDirectory()) {
         directories.push({ path: below, mode: found.mode & 0o7777, origin });
         await visit(full);
-      } else if (found.isFile()) {
-        const file =
-          below === withBytes
-            ? inlineFile(full, found.mode & 0o7777, readFileSync(full))
-            : await cachedFile(cache, full, checksums);
-        files.push({ ...file, relative: below, origin });
-      }
+      } else if (found.isFile()) files.push({ ...(await read(full, found.mode)), relative: below, origin });
     }
   };
   await visit(path);

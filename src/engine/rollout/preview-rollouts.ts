@@ -5,6 +5,7 @@ import { tasksIn } from '../../project/playbook/tasks-in.ts';
 import type { Play } from '../../project/playbook/tree.ts';
 import { constantOf } from '../../language/vars/constant.ts';
 import type { RunContext } from '../context.ts';
+import type { RunOptions } from '../options.ts';
 import { openPlay } from '../play/open-play.ts';
 import { onlyReads } from '../task/assumptions.ts';
 import { type RolloutPreview, dryRunRollout, emptyRollout } from './dry-run.ts';
@@ -18,13 +19,14 @@ type RunPlay = (run: RunContext, play: Play) => Promise<unknown>;
  * Previews all rollouts of the playbooks. Each preview supposes the server lists that the earlier rollouts will have
  * loaded, but no other changes of earlier plays. Stops after a refusal, as the run would. Plays with `check_mode: true`
  * do run, since `when` and `zone` of a rollout may read what they find. If these cannot be evaluated, all hosts take part.
- * `prepare` is called before each play, as a run calls its gate.
+ * `prepare` is called before each play, as a run calls its gate. Only `hear` gets the events of the plays that run.
  */
 export async function previewRollouts(
   run: RunContext,
   supposed: readonly Assumption[],
   runPlay: RunPlay,
   prepare?: (play: Play) => Promise<unknown>,
+  hear: RunOptions['emit'] = () => undefined,
 ): Promise<Result<readonly RolloutPreview[], Failure>> {
   const rollouts: RolloutPreview[] = [];
   const earlierPlays: string[] = [];
@@ -34,7 +36,7 @@ export async function previewRollouts(
     const { checkMode } = play.keywords;
     const isChecked = checkMode !== undefined && constantOf(checkMode) === true;
     if (isChecked && play.rolling === undefined) {
-      const quiet = { ...run, options: { ...run.options, emit: () => undefined } };
+      const quiet = { ...run, options: { ...run.options, emit: hear } };
       await runPlay(quiet, play);
       // A later play may select the groups that this one has made.
       run.inventory = quiet.inventory;

@@ -97,6 +97,7 @@ export async function prepareCall(
     check,
     diff,
     verbosity: options.verbosity,
+    hasSecret: options.hasSecret,
     unread: isUnread(task, options),
     now: Math.floor(options.clock.now() / 1000),
     ...(interpreters === undefined ? {} : { bridged: { ...interpreters.value, hidden } }),

@@ -2,7 +2,7 @@ import type { Failure } from '../../core/failure.ts';
 import { confidentialFields } from '../../core/redact-kubernetes.ts';
 import { randomWordsOf } from '../../core/redact-needles.ts';
 import { hasCredential } from '../../core/url-secrets.ts';
-import { type DataObject, isJsonObject, type Json, jsonFields } from '../../core/value.ts';
+import { type DataObject, isJsonObject, type Json, jsonFields, textsIn } from '../../core/value.ts';
 import { secretFields } from '../../modules/contract/arguments.ts';
 import { refused } from '../failures.ts';
 import type { RunOptions } from '../options.ts';
@@ -20,10 +20,8 @@ export function registerSecrets(
   result: DataObject,
   { onSecret }: Pick<RunOptions, 'onSecret'>,
 ): void {
-  for (const name of secretFields(task.module.returns)) {
-    const value = result[name];
-    if (typeof value === 'string' && value !== '') onSecret(value);
-  }
+  for (const name of secretFields(task.module.returns))
+    for (const value of [result[name]].flat()) if (typeof value === 'string' && value !== '') onSecret(value);
   if (task.module.returnsConfidential === true && task.register !== undefined)
     for (const secret of confidentialTexts(jsonFields(result))) onSecret(secret);
   if (!hidden) return;
@@ -58,9 +56,4 @@ export function exposureFailure(task: Call['task'], params: unknown, { hasSecret
   if (!urls.some((url = '') => hasCredential(url, hasSecret)) && !values.some(hasSecret)) return undefined;
   const message = `"${task.action}" would pass a secret as an argument, which every user of the host can read`;
   return refused(message, task.at, `${instead}. If the value is no secret, take it out of the vault`);
-}
-
-function textsIn(value: Json): readonly string[] {
-  if (typeof value === 'string') return [value];
-  return value === null || typeof value !== 'object' ? [] : Object.values(value).flatMap(textsIn);
 }

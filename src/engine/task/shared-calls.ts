@@ -16,7 +16,7 @@ export function sharedByCalls<T extends object>(
   const slots = createMemo<{ first?: T; isOwn?: true }>();
   return (call) => {
     const { task, params, inputs, context } = call;
-    const { check, diff, verbosity, unread } = context;
+    const { check, diff, verbosity, unread, hasSecret } = context;
     const slot = slots(task, [params, check, diff, verbosity], () => ({}));
     if (slot.isOwn) return compute(call);
     slot.first ??= compute({
@@ -31,6 +31,7 @@ export function sharedByCalls<T extends object>(
         diff,
         verbosity,
         unread,
+        hasSecret,
         get host() {
           slot.isOwn = true;
           return context.host;

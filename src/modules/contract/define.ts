@@ -28,6 +28,8 @@ export interface Context {
   readonly now: number;
   /** Set if nothing registers or prints the result. A module may then leave out checksums that cost a pass over a file. */
   readonly unread?: boolean | undefined;
+  /** Reports whether a text has a secret of a vault. */
+  readonly hasSecret?: ((text: string) => boolean) | undefined;
   /** Set for a bridged module. */
   readonly bridged?: BridgedContext | undefined;
 }

@@ -30,8 +30,8 @@ export type Need =
       readonly leaveOut?: TreeFilter;
       /** Set to true to get an empty directory instead of an error if nothing is there. */
       readonly mayBeAbsent?: true;
-      /** A file below the directory whose content is given as bytes, however large it is. */
-      readonly withBytes?: string;
+      /** A file below the directory whose content is given as bytes, however large it is; true for all files. */
+      readonly withBytes?: string | true;
       /** Set if the plan depends on `sha1` or `md5`. */
       readonly checksums?: true;
       /** The path of a file with private keys of age. `src` is then an encrypted tar archive, which is read in memory. */

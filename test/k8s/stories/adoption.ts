@@ -14,7 +14,7 @@ import { containersOf, kubectl, nodesOf } from '../objects.ts';
 import { io } from '../operator.ts';
 import { type LoneStory, standard, versions } from '../story.ts';
 
-// The story of docs/guide/move-endpoint.md.
+// The story of "Change the API endpoint" in docs/guide/ha-control-plane.md.
 
 async function succeeds({ hlb }: HandMade, ...args: readonly string[]): Promise<string> {
   const ran = await hlb(args);

@@ -1,24 +1,19 @@
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { put } from '../../../src/lab/files.ts';
 import { must, run } from '../../../src/lab/run.ts';
 import { helmArchive } from '../../rig/charts.ts';
-import { bin } from '../../rig/hlb.ts';
 import { noKubernetesReason } from '../../rig/lab.ts';
 import { type LoneApiServer, loneApiServer } from '../../rig/lone-api-server.ts';
+import { playOn } from '../../rig/lone-control-plane.ts';
 import { skipFor } from '../../rig/selection.ts';
 import { shipped } from '../../rig/shipped.ts';
 
 /** Runs the shipped tasks of the network plugin against a real API server. kubectl plays the part of the plugin's operator. */
 
 const own = join(import.meta.dirname, 'plugin-operator');
-
-/** Gives hlb the files of a control plane, in a mount namespace. Arguments: KUBECONFIG COMMAND... */
-const asControlPlane = `mount -t overlay overlay -o lowerdir=/etc,upperdir=etc,workdir=work /etc
-mount -t tmpfs tmpfs /var/lib
-install -D -m 600 "$1" /etc/kubernetes/admin.conf; shift; exec "$@"`;
 
 const pool = { cidr: '10.244.0.0/16', blockSize: 26 };
 
@@ -28,7 +23,6 @@ describe('a network plugin whose operator manages a field', skipFor(noKubernetes
 
   beforeAll(async () => {
     dir = mkdtempSync(join(tmpdir(), 'hlb-operator-'));
-    for (const name of ['etc', 'work']) mkdirSync(join(dir, name));
     cpSync(join(own, 'play.yml'), join(dir, 'play.yml'));
     cpSync(shipped('roles/network/files'), join(dir, 'files'), { recursive: true });
     // A cluster without nodes has no survey.
@@ -47,18 +41,7 @@ describe('a network plugin whose operator manages a field', skipFor(noKubernetes
     rmSync(dir, { recursive: true });
   });
 
-  async function applied(vars: object, major = 4): Promise<{ readonly code: number | null; readonly text: string }> {
-    const hosts = { cp1: { ansible_connection: 'local', node_address: '192.0.2.11' } };
-    put(dir, 'inventory.yml', JSON.stringify({ control_plane: { hosts }, all: { vars } }));
-    const path = [dirname((await helmArchive(major)).helm), api.bin, process.env['PATH']].join(':');
-    const hlb = [process.execPath, bin, 'play', 'play.yml', '-i', 'inventory.yml', '--view', 'lines'];
-    const { code, stdout, stderr } = await run(
-      'unshare',
-      ['--mount', 'sh', '-ec', asControlPlane, 'sh', api.kubeconfig, ...hlb],
-      { cwd: dir, env: { PATH: path, HOME: dir } },
-    );
-    return { code, text: `${stdout}${stderr}`.replaceAll(/\s+/g, ' ') };
-  }
+  const applied = (vars: object, major = 4) => playOn(api, dir, vars, ['play.yml'], major);
 
   async function apply(vars: object, major = 4): Promise<string> {
     const { code, text } = await applied(vars, major);

@@ -108,6 +108,12 @@ export interface Player {
   readonly unanswered: readonly string[];
 }
 
+/** The recorded clusters have no Helm release and no CustomResourceDefinition, and the tapes lack these two questions. */
+function withoutAddons({ script }: Step): StepResult | undefined {
+  if (script.includes("'--selector=owner=helm,status=deployed'")) return done(0, '{"items": []}');
+  return script.includes('.spec.conversion.webhook') ? done(0, '') : undefined;
+}
+
 /** Answers for all remote hosts from a tape, and moves the clock to the time of each answer. */
 export function playing(tape: Tape, project: string, clock: SkippingClock): Player {
   const progress = createProgress();
@@ -126,7 +132,7 @@ export function playing(tape: Tape, project: string, clock: SkippingClock): Play
   };
 
   const answer = (host: string, step: Step, askedAt: number): StepResult => {
-    const usual = readsLock(step) ? done(0, 'free\n') : usualAnswer(step);
+    const usual = readsLock(step) ? done(0, 'free\n') : (usualAnswer(step) ?? withoutAddons(step));
     if (usual !== undefined) return usual;
     const found = find(host, questionOf(host, step, project));
     if (found === undefined) {

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { networkConflicts } from '../../../src/cluster/network/conflicts.ts';
-import { releaseWork } from '../../../src/cluster/network/installed.ts';
-import { type Chart, NetworkCluster, pluginSource } from '../../../src/cluster/network/source.ts';
+import { NetworkCluster, type PluginChart, pluginSource } from '../../../src/cluster/network/source.ts';
 import { dueWork, hostProblem, type PluginSpec } from '../../../src/cluster/network/steps/pod_network/plugin.ts';
 import type { RunningPlugin } from '../../../src/cluster/network/steps/pod_network/running.ts';
 import { nodeNetwork } from '../../../src/cluster/network/host/node-network.ts';
-import { pluginFiles } from '../../../src/cluster/offline/plugin.ts';
+import { untestedPlugins } from '../../../src/cluster/network/versions.ts';
+import { addonFiles } from '../../../src/cluster/offline/addons.ts';
 
 const cluster = (plugin: string, more: object = {}): NetworkCluster =>
   NetworkCluster.parse({
@@ -19,7 +19,7 @@ const cluster = (plugin: string, more: object = {}): NetworkCluster =>
     ...more,
   });
 
-function chart(plugin: string, more: object = {}, running?: string): Chart {
+function chart(plugin: string, more: object = {}, running?: string): PluginChart {
   const source = pluginSource(cluster(plugin, more), running);
   if (source.kind !== 'chart') throw new Error(`${plugin} is no chart`);
   return source;
@@ -95,10 +95,20 @@ describe('the source of a plugin', () => {
       name: 'antrea',
       repository: 'oci://example.org/charts',
     });
-    expect(pluginFiles(cluster('https://example.org/net.yaml'), 'amd64')).toEqual([
+    expect(addonFiles(cluster('https://example.org/net.yaml'), 'amd64')).toEqual([
       { source: 'https://example.org/net.yaml' },
     ]);
   });
+});
+
+it.each([
+  ['cilium', '1.20.1', 'v1.36.3', false],
+  ['cilium', '1.20.1', 'v1.37.0', true],
+  ['cilium', '1.19.0', 'v1.37.0', true],
+  ['cilium', '1.21.0', 'v1.37.0', false],
+  ['tigera-operator', 'v3.32.1', 'v1.33.4', true],
+])('an upgrade with %s %s to %s warns that this is not tested: %s', (name, version, to, warns) => {
+  expect(untestedPlugins([{ chart: name, version }], to)).toHaveLength(Number(warns));
 });
 
 describe('a running cluster', () => {
@@ -112,6 +122,8 @@ describe('a running cluster', () => {
     objects: undefined,
     podSubnet: '10.244.0.0/16',
     hosts: [],
+    installed: { release, record },
+    work: [],
     ...more,
   });
   const running = (more: Partial<RunningPlugin> = {}): RunningPlugin => ({
@@ -121,14 +133,13 @@ describe('a running cluster', () => {
     hasKubeProxy: true,
     installers: ['kube-system/cilium'],
     workloads: [{ id: 'kube-system/cilium', release: 'cilium' }],
-    release,
-    record,
     ...more,
   });
   const manifest = (name: string): PluginSpec =>
     spec({
       source: { kind: 'manifest', location: '/net.yaml' },
       origin: 'sha256:new',
+      work: [{ reason: 'it has changed' }],
       objects: [{ kind: 'DaemonSet', metadata: { name, namespace: 'kube-system' } }],
     });
   const refusal = (part: string) => ({ kind: 'refused', message: expect.stringContaining(part) });
@@ -137,26 +148,15 @@ describe('a running cluster', () => {
     expect(dueWork(spec(), running())).toEqual([]);
   });
 
-  it('distinguishes a changed inventory from a hand edit, and shows no secret', () => {
-    const live = { ...release, values: { ...release.values, debug: true, apiToken: 'abc' } };
-    const work = releaseWork(chart('cilium', values({ MTU: 1400 })), live, record);
-    expect(work.map(({ kind, reason }) => `${kind ?? 'due'}: ${reason}`)).toEqual([
-      'due: cilium MTU: unset -> 1400',
-      'drift: cilium debug is true in the cluster, and unset in the inventory',
-      'drift: cilium apiToken is (hidden) in the cluster, and unset in the inventory',
-    ]);
-    expect(JSON.stringify(work)).not.toContain('abc');
-  });
-
   it('gets no second plugin, from a chart or from a manifest', () => {
-    expect(dueWork(spec(), running({ release: undefined }))).toMatchObject(refusal('another plugin'));
+    expect(dueWork(spec({ installed: { record } }), running())).toMatchObject(refusal('another plugin'));
     expect(dueWork(manifest('calico-node'), running())).toMatchObject(refusal('another plugin'));
     expect(dueWork(manifest('cilium'), running())).toMatchObject([{ reason: expect.stringContaining('has changed') }]);
     expect(hostProblem(spec(), running({ hasBridge: true }))).toMatchObject(refusal('"bridge"'));
   });
 
   it('does not skip a minor version of Cilium', () => {
-    expect(dueWork(spec(), running({ release: { ...release, version: '1.18.0' } }))).toMatchObject(
+    expect(dueWork(spec({ installed: { release: { ...release, version: '1.18.0' } } }), running())).toMatchObject(
       refusal('one minor version'),
     );
   });

@@ -7,7 +7,6 @@ import { verbs } from '../../../src/cli/verbs/table.ts';
 import { settings } from '../../../src/cluster/model/settings/all.ts';
 import { wordsOf } from '../../../src/language/python/shell-words.ts';
 import { createSystem } from '../../../src/system/system.ts';
-import { shippedPlaybooks } from '../../runner/record.ts';
 import { checked } from './checked.ts';
 import { pages, project } from './pages.ts';
 
@@ -64,7 +63,7 @@ function isKnown(command: Command, option: string): boolean {
 
 /** The playbooks that the guides ask the reader to write. Every other one must come with hlb. */
 const ownPlaybooks = new Set(['first.yml', 'motd.yml', 'site.yml']);
-const shipped = new Set(shippedPlaybooks(project).map((name) => `${name}.yml`));
+const shipped = new Set(readdirSync(join(project, 'playbooks')));
 /** The playbook of each command that runs one without naming it. */
 const implied: Readonly<Record<string, string>> = {
   plan: 'due.yml',

@@ -5,6 +5,27 @@
     findings: "{{ hlb_survey.findings }}"
   run_once: true
 
+# Before broken hosts are skipped, because an add-on may be the cause of a fault.
+- name: Compare the add-ons with the inventory
+  addon_info:
+    survey: "{{ hlb_survey.findings }}"
+  delegate_to: "{{ hlb_survey.contact }}"
+  run_once: true
+  register: due_addons
+  when: hlb_survey.contact in hlb_survey.ready
+
+- name: Report the differences of the add-ons
+  due:
+    findings: "{{ due_addons.findings }}"
+  run_once: true
+  when: due_addons is not skipped
+
+- name: Report the add-ons of a new cluster
+  due:
+    findings: [{host: "", kind: due, playbook: addons.yml, reason: "the cluster gets {{ hlb_cluster.addons | join(', ') }}"}]
+  run_once: true
+  when: hlb_survey.joined | length == 0 and hlb_cluster.addons | length > 0
+
 - name: Skip hosts that are broken or have not joined
   meta: end_host
   when: inventory_hostname not in hlb_survey.working

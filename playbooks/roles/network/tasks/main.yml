@@ -21,13 +21,15 @@
   run_once: true
   when: network_choice.install != 'none' and hlb_cluster.network_proof_image | length > 0
 
-- name: Give the add-ons of a new cluster the overrides of the inventory
+- name: Give CoreDNS and kube-proxy of a new cluster the settings of the inventory
   cluster_config:
     state: applied
     node: "{{ hostvars[hlb_survey.contact].hlb_node }}"
   delegate_to: "{{ hlb_survey.contact }}"
   run_once: true
-  when: [not ansible_check_mode, network_choice.install != 'none', not hlb_survey.has_api, hlb_cluster.addon_overrides | length > 0]
+  when:
+    - not ansible_check_mode and network_choice.install != 'none' and not hlb_survey.has_api
+    - hlb_cluster.dns_replicas is defined or [hlb_cluster.addon_overrides, hlb_cluster.dns_upstreams, hlb_cluster.dns_stub_domains] is any
 
 # Both pods start on the first node that is ready. Their anti-affinity sends the replacement to a different one.
 # The task waits for both the old pod and its replacement, so that the next command finds the cluster at rest.

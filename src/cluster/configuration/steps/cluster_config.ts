@@ -108,7 +108,13 @@ function liveOf(p: Params, seen: Seen): Result<Live, string> {
   const { record, damagedKeys } = clusterRecordIn(applied);
   const read = (addOn: 'kube-proxy' | 'coredns', more = {}) => {
     const found = workloads.get(addOn);
-    return found?.ok === true && found.value !== undefined ? addOnOf(found.value, more) : undefined;
+    if (found?.ok !== true || found.value === undefined) return undefined;
+    // Without the setting, the number may be that of an autoscaler.
+    const { replicas = 1 } = found.value.spec;
+    return addOnOf(
+      found.value,
+      addOn === 'coredns' && p.cluster.dns_replicas !== undefined ? { ...more, replicas } : more,
+    );
   };
   const clusterConfiguration = cluster?.['ClusterConfiguration'] ?? '';
   const running = documentIn(clusterConfiguration, Running);
@@ -215,7 +221,7 @@ export function compared(p: Params, sources: Sources, seen: Seen): ComparedClust
   const places = { ...p.cluster.places, ...p.node.places };
   const { code, stdout, stderr } = seen(renderQueryOf(p, sources, seen, live.value));
   if (code === rejected) return rejection(stderr, places);
-  const rendered = renderedByKubeadm(stdout, patchesHash(sources), p.cluster.addon_overrides);
+  const rendered = renderedByKubeadm(stdout, patchesHash(sources), p.cluster);
   const wanted = rendered && withProxyPatches(rendered, proxyPatchesHash(sources, seen));
   if (wanted === undefined)
     return 'Expected the ConfigMaps kubeadm-config and kubelet-config in the dry run of kubeadm';
@@ -300,10 +306,10 @@ function changing(
   if (target === 'kubeadm-config') return phase('upload-config kubeadm');
   if (target === 'kubelet-config') return phase('upload-config kubelet');
   // In an upgrade, kubeadm migrates a Corefile that the inventory does not state.
-  const keeps =
-    p.state !== 'upgraded' && target === 'coredns'
-      ? cluster.wanted.coreDns?.overridable
-      : p.cluster.addon_overrides[target];
+  const { overridable, stated = {} } = cluster.wanted.coreDns ?? {};
+  const ofUpgrade = Object.keys(stated).length > 0 ? stated : undefined;
+  const ofDns = p.state === 'upgraded' ? ofUpgrade : overridable;
+  const keeps = target === 'coredns' ? ofDns : p.cluster.addon_overrides[target];
   const install = [phase(`addon ${target}`), ...overridden(target, keeps ?? {})];
   if (target === 'coredns' && coreDns && keeps !== undefined) return coreDnsReconfigured(install, coreDns, seconds);
   if (target === 'coredns' || former === undefined || next === undefined)

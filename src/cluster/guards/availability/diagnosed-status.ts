@@ -1,3 +1,4 @@
+import type { AddonRow } from '../../addons/row.ts';
 import type { LastBackup } from '../../backup/schedule.ts';
 import type { KeptFolder } from '../../etcd/kept-data.ts';
 import type { Overview } from '../../rules/overview.ts';
@@ -13,6 +14,7 @@ export interface Diagnosis {
   readonly backups: Backups;
   /** The previous data of etcd, on the control planes that have any. */
   readonly kept?: ReadonlyMap<string, readonly KeptFolder[]>;
+  readonly addons?: readonly AddonRow[];
   readonly broken: readonly DueWork[];
   /** The hosts on which a task has failed. */
   readonly failed: ClusterStatus['unreachable'];

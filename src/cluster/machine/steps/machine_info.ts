@@ -11,7 +11,9 @@ import {
 } from '../../model/machine/state.ts';
 import { contentsFile } from '../../offline/contents.ts';
 import { needsOf, OfflineCluster } from '../../offline/needs.ts';
-import { pluginFile } from '../../offline/plugin.ts';
+import { allAddons } from '../../offline/addons.ts';
+import { type Addon, isLocal } from '../../addons/addon.ts';
+import { checksumIn } from '../../addons/files.ts';
 import { select } from '../../offline/select.ts';
 import { nothingSelected, type Selection } from '../../model/machine/offline-selection.ts';
 import { targetOf } from '../../offline/system.ts';
@@ -122,14 +124,18 @@ const usesFolder = ({ cluster, before, installs }: Params): boolean =>
 const folderNeed = ({ cluster }: Params) =>
   ({ kind: 'tree', src: cluster.offline_folder, decrypt: false, mayBeAbsent: true, withBytes: contentsFile }) as const;
 
-function pluginNeed({ cluster }: Params) {
-  const src = pluginFile(cluster);
-  return src === undefined ? undefined : ({ kind: 'file', src, decrypt: false } as const);
-}
+const addonNeed = ({ source }: Addon) => ({ kind: 'tree', src: source.location, decrypt: false }) as const;
 
 /** The controller hashes the folder once for a run, and only for work that installs something. */
 const folderNeeds = (p: Params): readonly Need[] =>
-  usesFolder(p) ? [folderNeed(p), ...[pluginNeed(p) ?? []].flat()] : [];
+  usesFolder(p)
+    ? [
+        folderNeed(p),
+        ...allAddons(p.cluster)
+          .filter(({ source }) => isLocal(source))
+          .map(addonNeed),
+      ]
+    : [];
 
 /** Unlike the other parts, this one reads the controller. The machine's answers say what it needs from there. */
 function selectionOf(p: Params, system: System, inputs: Inputs): Selection {
@@ -141,9 +147,8 @@ function selectionOf(p: Params, system: System, inputs: Inputs): Selection {
     checksums: new Map(files.map(({ relative, content }) => [relative, content.sha256])),
   };
   const { packages } = system;
-  const plugin = pluginNeed(p);
-  const pluginChecksum = plugin === undefined ? undefined : inputs(plugin).content.sha256;
-  return select(folder, needsOf(p.cluster, p.node, targetOf(system), { packages, pluginChecksum }));
+  const checksumOf = (addon: Addon): string => checksumIn(addon.source, inputs(addonNeed(addon)));
+  return select(folder, needsOf(p.cluster, p.node, targetOf(system), { packages, checksumOf }));
 }
 
 export default defineStep({

@@ -1,8 +1,10 @@
 import { z } from 'zod';
+import { addons } from './addons.ts';
 import { balancers } from './balancers.ts';
 import { checks } from './checks.ts';
 import { cluster } from './cluster.ts';
 import { containerd } from './containerd.ts';
+import { dns } from './dns.ts';
 import { kubernetes } from './kubernetes.ts';
 import { maintenance } from './maintenance.ts';
 import { network } from './network.ts';
@@ -17,6 +19,8 @@ export const topics: Readonly<Record<string, { readonly ofCluster?: object; read
   Nodes: nodes,
   'Container runtime': containerd,
   Network: network,
+  DNS: dns,
+  'Add-ons': addons,
   Maintenance: maintenance,
   'Checks of hosts': checks,
 };
@@ -27,6 +31,8 @@ export const ClusterSettings = z.object({
   ...balancers.ofCluster,
   ...kubernetes.ofCluster,
   ...network.ofCluster,
+  ...dns.ofCluster,
+  ...addons.ofCluster,
   ...maintenance.ofCluster,
   ...checks.ofCluster,
 });

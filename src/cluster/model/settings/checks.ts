@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { oneSlipAway } from '../../../core/near.ts';
-import { allowableCodes, traitsOf } from '../finding-codes.ts';
+import { allowableCodes, codesOfOneAddon, traitsOf } from '../finding-codes.ts';
 import { commaSeparated, integer, text } from './types.ts';
 import { nextRun, setting } from './setting.ts';
 
@@ -13,8 +13,14 @@ export function allowanceOf(entry: string): { readonly code: string; readonly ho
 const allowance = z.string().superRefine((input, context) => {
   const { code, hosts } = allowanceOf(input);
   const expect = (message: string): void => context.addIssue({ code: 'custom', message, input });
+  const isOfAddon = codesOfOneAddon.some((one) => code.startsWith(`${one}:`) && code !== `${one}:`);
   if (code === 'drain/disruption-budget') expect(`one budget, as ${code}:NAMESPACE/NAME,`);
-  else if (!allowableCodes.includes(code) && !/^change:.|^drain\/(downtime|disruption-budget):[^/]+\/[^/]+$/.test(code))
+  else if (codesOfOneAddon.some((one) => one === code)) expect(`one add-on, as ${code}:NAME,`);
+  else if (
+    !allowableCodes.includes(code) &&
+    !isOfAddon &&
+    !/^change:.|^drain\/(downtime|disruption-budget):[^/]+\/[^/]+$/.test(code)
+  )
     expect(`a code that can be allowed, such as ${oneSlipAway(code, allowableCodes) ?? 'api/downtime'},`);
   else if (hosts === undefined ? traitsOf(code).allowed === 'by host' : !/^[^*!&~@]+$/.test(hosts.join()))
     expect(`the names of hosts, as ${code}=NAME,`);

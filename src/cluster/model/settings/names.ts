@@ -37,7 +37,8 @@ export const misnamedGroups = (names: Iterable<string>): readonly { readonly nam
 
 /** Names of other tools for what is only a part of a setting here, and words that operators try for one. */
 const relatedNames = byName({
-  addon_overrides: ['addons', 'upstream_dns_servers', 'coredns_config', 'corefile'],
+  addon_overrides: ['coredns_config', 'corefile'],
+  dns_upstreams: ['upstream_dns_servers'],
   encrypt_secrets: ['kube_encrypt_secret_data'],
   kube_proxy_config: ['kube_proxy_mode'],
   kubeadm_config: ['supplementary_addresses_in_ssl_keys', 'kube_apiserver_enable_admission_plugins'],

@@ -1,5 +1,17 @@
 import { z } from 'zod';
-import { bool, passingThrough, filledText, integer, ipRanges, proxyUrl, text, textLike, texts } from './types.ts';
+import {
+  bool,
+  chartVersion,
+  checksum,
+  passingThrough,
+  filledText,
+  integer,
+  ipRanges,
+  proxyUrl,
+  repositoryUrl,
+  text,
+  texts,
+} from './types.ts';
 import { nextRun, onBootstrap, setting } from './setting.ts';
 
 const inUse = 'Running pods and services have addresses of the old range; another one needs a new cluster.';
@@ -14,26 +26,20 @@ export const network = {
         'bootstrap.yml gives it to a cluster that has no plugin. It never replaces a plugin. To change the plugin, uninstall the old one with its file in /etc/cni/net.d, run bootstrap.yml with "-e network_proof_image=", and restart all pods, which have no network until then. To uninstall the bridge, run "systemctl disable --now hlb-pod-network && hlb-pod-network remove" on every node, then "kubectl delete clusterrolebinding,clusterrole hlb:pod-network".',
       example: 'bridge',
     }),
-    network_plugin_version: setting(
-      textLike(/^(v?\d+\.\d+\.\d+([-+][\w.+-]+)?)?$/, 'a version such as 1.20.1').default(''),
-      {
-        description:
-          "The version of the plugin's chart. If empty, a cluster gets the version that hlb pins for cilium, calico or flannel, and then keeps it.",
-        change: 'bootstrap.yml upgrades the plugin.',
-      },
-    ),
+    network_plugin_version: setting(chartVersion.default(''), {
+      description:
+        "The version of the plugin's chart. If empty, a cluster gets the version that hlb pins for cilium, calico or flannel, and then keeps it.",
+      change: 'bootstrap.yml upgrades the plugin.',
+    }),
     network_plugin_values: setting(passingThrough({}).default({}), {
       description: "Values of the plugin's chart. They override those that hlb fills in.",
       change: onBootstrap,
     }),
-    network_plugin_repository: setting(
-      textLike(/^((https?|oci):\/\/\S+)?$/, 'a URL that begins with https://, http:// or oci://').default(''),
-      {
-        description:
-          "The repository of the plugin's chart: a mirror for cilium, calico or flannel, or that of your own chart.",
-        change: nextRun,
-      },
-    ),
+    network_plugin_repository: setting(repositoryUrl.default(''), {
+      description:
+        "The repository of the plugin's chart: a mirror for cilium, calico or flannel, or that of your own chart.",
+      change: nextRun,
+    }),
     accept_unenforced_policies: setting(bool.exactOptional(), {
       description:
         'Whether the API accepts a NetworkPolicy although the network plugin, bridge or flannel, does not enforce it. Set it to true for charts that ship policies, or if you run a policy controller of your own.',
@@ -46,14 +52,11 @@ export const network = {
       computedDefault: '`true` for a new host; a host on which hlb has opened them to the zone stays as it is',
       change: onBootstrap,
     }),
-    helm_archive: setting(
-      z.strictObject({ url: filledText, sha256: textLike(/^[\da-f]{64}$/, 'a SHA-256 checksum') }).exactOptional(),
-      {
-        description: 'The "url" and "sha256" of the release archive of helm, for a control plane that has no helm.',
-        computedDefault: 'the version that hlb pins, from get.helm.sh',
-        change: nextRun,
-      },
-    ),
+    helm_archive: setting(z.strictObject({ url: filledText, sha256: checksum }).exactOptional(), {
+      description: 'The "url" and "sha256" of the release archive of helm, for a control plane that has no helm.',
+      computedDefault: 'the version that hlb pins, from get.helm.sh',
+      change: nextRun,
+    }),
     network_plugin_images: setting(texts.default([]), {
       description: 'Images of the plugin as tar files beside the inventory, for nodes that reach no registry.',
       change: onBootstrap,

@@ -101,6 +101,17 @@ function expectedVersion(found: string): string {
     : `a version with its patch number, such as ${release.patch},`;
 }
 
+/** May be empty. */
+export const chartVersion = textLike(/^(v?\d+\.\d+\.\d+([-+][\w.+-]+)?)?$/, 'an exact version such as 1.20.1');
+
+/** May be empty. */
+export const repositoryUrl = textLike(
+  /^((https?|oci):\/\/\S+)?$/,
+  'a URL that begins with https://, http:// or oci://',
+);
+
+export const checksum = textLike(/^[\da-f]{64}$/, 'a SHA-256 checksum');
+
 /** A password is limited to the characters with which the redactor recognizes it in a URL. */
 export const proxyUrl = textLike(
   /^(https?:\/\/([\w.~%!$&*+,;=:()-]+@)?([\w.-]+|\[[\da-fA-F:.]+\])(:\d{1,5})?\/?)?$/,

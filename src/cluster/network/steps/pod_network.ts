@@ -1,34 +1,27 @@
 import { z } from 'zod';
-import {
-  type Chart,
-  clusterNetwork,
-  helmDownload,
-  isUrl,
-  type Manifest,
-  NetworkCluster,
-  pluginSource,
-} from '../source.ts';
-import { downloadInFolder, downloadOnNode } from '../../model/offline-paths.ts';
+import { clusterNetwork, NetworkCluster, pluginAddon, type PluginSource, pluginSource } from '../source.ts';
 import { Finding, type Work } from '../../model/finding.ts';
-import { architectureOf } from '../../model/machine/systems.ts';
-import { ok, type Result } from '../../../core/result.ts';
+import { ok } from '../../../core/result.ts';
 import type { JsonObject } from '../../../core/value.ts';
-import { command } from '../../../host/ask.ts';
 import type { Seen } from '../../../modules/contract/define.ts';
-import type { Inputs, Need } from '../../../modules/contract/need.ts';
+import type { Inputs } from '../../../modules/contract/need.ts';
+import { isLocal } from '../../addons/addon.ts';
+import { addonWork, compare } from '../../addons/compare.ts';
+import { fileNeeds, filesOf, originOf } from '../../addons/files.ts';
+import { askHelm } from '../../addons/host/helm.ts';
+import { type Installed, placeOf, readOne } from '../../addons/host/installed.ts';
+import { readManifest } from '../../addons/host/render.ts';
+import { type Ask, answerOf, fail, questionsOf } from '../../addons/inquiry.ts';
+import { secretsField } from '../../addons/record.ts';
 import { bool, choice, required, withDefault } from '../../../modules/contract/params.ts';
 import { plan, refuse } from '../../../modules/contract/plan.ts';
 import { clusterParam, computed } from '../../model/params.ts';
-import { programPath } from '../../objects/kube-access.ts';
-import { documentsOf, itemsOf } from '../../objects/kube-objects.ts';
-import { downloadedText, downloadQuery, inputText } from '../../objects/manifest-source.ts';
 import { type NodeNetwork, nodeNetwork } from '../host/node-network.ts';
 import { defineStep } from '../../model/step.ts';
 import { decideBridge, otherPlugin, type Refused, refused } from './pod_network/decide.ts';
 import { dueWork, hostProblem, type PluginSpec, rolloutsOf } from './pod_network/plugin.ts';
 import { refusalChange, refusalQueries, refusalWork } from './pod_network/policies.ts';
 import { clusterQueries, type RunningPlugin, runningPlugin } from './pod_network/running.ts';
-import { chartSteps, manifestSteps, noSteps, recordOf, stepReturns } from './pod_network/steps.ts';
 
 const params = z.strictObject({
   cluster: clusterParam(NetworkCluster),
@@ -43,37 +36,33 @@ const params = z.strictObject({
 });
 type Params = z.output<typeof params>;
 
-const programs = command(['sh', '-c', `${programPath}; uname -m; ! command -v helm >/dev/null || echo helm`], {
-  answers: [{ code: 0, lines: String.raw`^\w+$`, least: 1 }],
-});
-
 function asksCluster({ cluster, cluster_exists: exists, before }: Params): boolean {
   const { kind } = pluginSource(cluster);
   return exists && kind !== 'none' && (kind !== 'bridge' || before !== 'plan');
 }
 
-/** Returns what is read before the first change: a file of the controller, or the URL of a manifest. */
-function readsOf({ cluster, before }: Params): { readonly need?: Need & { kind: 'file' }; readonly url?: string } {
-  const source = pluginSource(cluster);
-  if (before === 'join' || !('location' in source) || source.location === '') return {};
-  if (!isUrl(source.location))
-    return { need: { kind: 'file', src: source.location, ...(source.kind === 'manifest' && { inMemory: true }) } };
-  if (source.kind !== 'manifest' || before !== 'install') return {};
-  if (cluster.offline_folder === '') return { url: source.location };
-  return {
-    need: { kind: 'file', src: `${cluster.offline_folder}/${downloadInFolder(source.location)}`, inMemory: true },
-  };
+/** A manifest is downloaded only before an installation. */
+const offlineFolderOf = ({ cluster, before }: Params): string =>
+  before === 'install' && pluginSource(cluster).kind === 'manifest' ? cluster.offline_folder : '';
+
+/** What the plugin needs of the controller, of the contact and of the cluster, read before the first change. */
+interface Found {
+  readonly installed: Installed | undefined;
+  readonly objects: readonly JsonObject[] | undefined;
 }
 
-const asksPrograms = (p: Params): boolean => p.before === 'install' && pluginSource(p.cluster).kind === 'chart';
-
-function objectsOf(p: Params, seen: Seen, inputs: Inputs): Result<readonly JsonObject[] | undefined, string> {
-  const { need, url } = readsOf(p);
-  const text =
-    url !== undefined ? downloadedText(url, seen(downloadQuery(url))) : need && ok(inputText(inputs(need).content));
-  if (!text?.ok) return text ?? ok(undefined);
-  const documents = documentsOf(text.value);
-  return documents.ok ? ok(documents.value.flatMap(itemsOf)) : documents;
+function readPlugin(p: Params, ask: Ask, inputs: Inputs): Found {
+  const addon = pluginAddon(p.cluster);
+  if (addon === undefined || p.before === 'join') return { installed: undefined, objects: undefined };
+  const { source } = addon;
+  const helm = source.kind === 'chart' && p.before === 'install' ? askHelm(ask, p.cluster) : undefined;
+  const [files] = filesOf(source, inputs, offlineFolderOf(p)).map((one) => (one.ok ? one.value : fail(one.error)));
+  const isRead = source.kind === 'manifest' && (p.before === 'install' || isLocal(source));
+  const objects = isRead ? readManifest(ask, source, files).objects.map(({ object }) => object) : undefined;
+  const installed = p.cluster_exists ? readOne(ask, placeOf(addon), 'brief') : undefined;
+  // It fails on a machine for which hlb has no helm.
+  helm?.();
+  return { installed, objects };
 }
 
 interface Decided {
@@ -87,35 +76,49 @@ const unshown = (error: string): Refused =>
   refused(`kubectl did not show the network of the cluster: ${error}`, 'See "hlb status"');
 
 /** A run that was interrupted after "kubeadm init" leaves a cluster that has had no network yet. */
-function isNewNetwork({ before, cluster_exists: exists, hosts }: Params, running: RunningPlugin | undefined): boolean {
+function isNewNetwork(
+  { before, cluster_exists: exists, hosts }: Params,
+  running: RunningPlugin | undefined,
+  { installed }: Found,
+): boolean {
   if (before !== 'install' || running === undefined) return before === 'install' && !exists;
   const hasFiles = hosts.some(({ joined, cni_files: files }) => joined && files.length > 0);
-  return !hasFiles && !running.hasBridge && running.release === undefined && otherPlugin(hosts, running) === undefined;
+  return (
+    !hasFiles && !running.hasBridge && installed?.release === undefined && otherPlugin(hosts, running) === undefined
+  );
 }
 
 function decisionOf(p: Params, seen: Seen, inputs: Inputs): Decided | Refused {
   const running = asksCluster(p) ? runningPlugin(pluginSource(p.cluster), seen) : ok(undefined);
   if (!running.ok) return unshown(running.error);
-  const network = decideNetwork(p, seen, inputs, running.value);
+  const found = answerOf(seen, (ask) => readPlugin(p, ask, inputs));
+  if (!found.ok)
+    return refused(`The network plugin cannot be compared: ${found.error}`, 'See "hlb doc network_plugin"');
+  const network = decideNetwork(p, found.value, inputs, running.value);
   if (network.kind === 'refused') return network;
-  const change = refusalChange(p, seen, isNewNetwork(p, running.value));
+  const change = refusalChange(p, seen, isNewNetwork(p, running.value, found.value));
   if (!change.ok) return unshown(change.error);
   if (change.value === undefined) return network;
   const work = [...(network.work ?? []), ...(p.before === 'plan' ? [refusalWork(change.value)] : [])];
   return { ...network, fields: { ...network.fields, policy_refusal: change.value }, work };
 }
 
-function decideNetwork(p: Params, seen: Seen, inputs: Inputs, running: RunningPlugin | undefined): Decided | Refused {
+function decideNetwork(
+  p: Params,
+  { installed, objects }: Found,
+  inputs: Inputs,
+  running: RunningPlugin | undefined,
+): Decided | Refused {
   const { hosts } = p;
   const { network_plugin: name, pod_subnet: podSubnet } = p.cluster;
-  const source = pluginSource(p.cluster, running?.release?.version);
-  if (source.kind === 'chart' || source.kind === 'manifest') {
-    const objects = source.kind === 'manifest' ? objectsOf(p, seen, inputs) : ok(undefined);
-    if (!objects.ok)
-      return refused(`The manifest of "network_plugin" cannot be read: ${objects.error}`, 'Correct "network_plugin"');
-    const { need } = readsOf(p);
-    const origin = need && !isUrl(source.location) ? `sha256:${inputs(need).content.sha256}` : source.location;
-    return decidePlugin(p, seen, { name, source, origin, objects: objects.value, podSubnet, hosts }, running);
+  const version = installed?.release?.version;
+  const [source, addon] = [pluginSource(p.cluster, version), pluginAddon(p.cluster, version)];
+  if ('location' in source && addon !== undefined) {
+    const origin = p.before === 'join' ? '' : originOf(source, inputs);
+    const comparison = installed && compare(addon, installed, origin);
+    const work = installed && comparison ? addonWork(addon, installed, comparison) : [];
+    const spec = { name, source, origin, objects, podSubnet, hosts, work, installed: installed ?? {} };
+    return decidePlugin(p, spec, running, comparison?.releaseEdits.map(({ reason }) => reason) ?? []);
   }
   if (source.kind === 'none' || p.before === 'plan') return { kind: 'decided', fields: {} };
   const kubeProxy = clusterNetwork(p.cluster).proxyMode !== undefined;
@@ -126,12 +129,18 @@ function decideNetwork(p: Params, seen: Seen, inputs: Inputs, running: RunningPl
   return { kind: 'decided', fields: {}, warning };
 }
 
-function annotationsOf(source: Chart | Manifest, hosts: readonly NodeNetwork[]): JsonObject {
+function annotationsOf(source: PluginSource, hosts: readonly NodeNetwork[]): JsonObject {
   const annotate = source.kind === 'chart' ? source.plugin?.annotations : undefined;
   return annotate ? Object.fromEntries(hosts.map((host) => [host.node_name, annotate(host.addresses)])) : {};
 }
 
-function decidePlugin(p: Params, seen: Seen, spec: PluginSpec, running: RunningPlugin | undefined): Decided | Refused {
+/** `edits` are the values that were set with Helm. */
+function decidePlugin(
+  p: Params,
+  spec: PluginSpec,
+  running: RunningPlugin | undefined,
+  edits: readonly string[],
+): Decided | Refused {
   const { source } = spec;
   const problem = hostProblem(spec, running);
   if (problem !== undefined) return problem;
@@ -140,31 +149,20 @@ function decidePlugin(p: Params, seen: Seen, spec: PluginSpec, running: RunningP
   const work = running === undefined ? [] : dueWork(spec, running);
   if ('kind' in work) return work;
   if (p.before === 'plan') return { kind: 'decided', fields: common, work };
-  const edits = work.filter(({ kind }) => kind === 'drift').map(({ reason }) => reason);
   if (edits.length > 0 && !p.overwrite_edits)
     return refused(
       `The network plugin has values that hlb did not set, and would lose them: ${edits.join('; ')}`,
       'Add them to "network_plugin_values", as "hlb plan" shows, or erase them with "--allow drift/network"',
     );
-  const record = recordOf({ origin: spec.origin, values: source.kind === 'chart' ? source.values : {} });
-  const fields = { ...common, record, rollouts: rolloutsOf(spec, running) };
-  const isOffline = p.cluster.offline_folder !== '';
-  if (source.kind === 'manifest') {
-    const isApplied = running?.record !== undefined && work.length === 0;
-    return { kind: 'decided', fields: { ...fields, ...manifestSteps(source, isOffline), is_applied: isApplied } };
-  }
-  const isSettled = running?.release !== undefined && work.length === 0;
-  if (isSettled && (source.location === '' || running.record !== undefined)) return { kind: 'decided', fields };
-  const [machine = '', hasHelm] = seen(programs).stdout.trim().split('\n');
-  const architecture = architectureOf(machine);
-  const archive = helmDownload(p.cluster, architecture);
-  if (hasHelm === undefined && archive === undefined)
-    return refused(`The host has no helm, and hlb knows none for ${machine}`, 'Install helm, or set "helm_archive"');
-  const helm =
-    hasHelm === undefined && archive
-      ? { ...archive, ...(isOffline && { url: downloadOnNode(archive.url) }), member: `linux-${architecture}/helm` }
-      : null;
-  return { kind: 'decided', fields: { ...fields, ...chartSteps(source, isOffline), helm } };
+  const { release } = spec.installed;
+  const needsNamespace =
+    source.kind === 'chart' && source.namespace !== 'kube-system' && (release === undefined || work.length > 0);
+  const fields = {
+    rollouts: rolloutsOf(spec, running),
+    running_version: release?.version ?? '',
+    namespace: needsNamespace ? source.namespace : '',
+  };
+  return { kind: 'decided', fields: { ...common, ...fields } };
 }
 
 /** Runs before the first change, so that no cluster is created whose pods could not reach each other. */
@@ -182,20 +180,21 @@ export default defineStep({
     policy_refusal: z.enum(['present', 'absent']).optional().meta({
       description: 'The state that the admission policy against unenforced NetworkPolicies must get, if it must change',
     }),
-    ...stepReturns,
+    namespace: z.string().meta({ description: 'The namespace to create for the chart; empty if it needs none' }),
+    secrets: secretsField,
+    running_version: z.string().meta({ description: 'The version of its release; empty without one' }),
     rollouts: z.array(z.string()).meta({ description: 'The DaemonSets to wait for, as NAMESPACE/NAME' }),
     findings: z.array(Finding).meta({ description: 'What `hlb plan` lists, for the module `due`' }),
   }),
-  needs: (p) => [readsOf(p).need ?? []].flat(),
-  observe: (p) => {
-    const { url } = readsOf(p);
-    return [
-      ...(asksCluster(p) ? clusterQueries(pluginSource(p.cluster)) : []),
-      ...refusalQueries(p),
-      ...(asksPrograms(p) ? [programs] : []),
-      ...(url === undefined ? [] : [downloadQuery(url)]),
-    ];
+  needs: (p) => {
+    const source = pluginSource(p.cluster);
+    return 'location' in source && p.before !== 'join' ? fileNeeds(source, offlineFolderOf(p)) : [];
   },
+  observe: (p, seen, inputs) => [
+    ...(asksCluster(p) ? clusterQueries(pluginSource(p.cluster)) : []),
+    ...refusalQueries(p),
+    ...questionsOf(seen, (ask) => readPlugin(p, ask, inputs)),
+  ],
   plan: (p, seen, inputs) => {
     const found = decisionOf(p, seen, inputs);
     if (found.kind === 'refused' && p.before !== 'plan') return refuse(found.message, { help: found.help });
@@ -204,13 +203,16 @@ export default defineStep({
   },
   result: (p, seen, _plan, _done, inputs, { host }) => {
     const found = decisionOf(p, seen, inputs);
+    const plugin = answerOf(seen, (ask) => readPlugin(p, ask, inputs));
     const work: readonly Work[] =
       found.kind === 'refused' ? [{ kind: 'optional', reason: `${found.message}. ${found.help}` }] : (found.work ?? []);
     return {
       install: 'none',
       pod_subnet: '',
       annotations: {},
-      ...noSteps,
+      namespace: '',
+      running_version: '',
+      secrets: plugin.ok ? (plugin.value.installed?.record?.secrets ?? []) : [],
       rollouts: [],
       ...(found.kind === 'decided' && found.fields),
       findings: work.map((one): Finding => ({ host, kind: 'due', ...one })),

@@ -1,9 +1,11 @@
+import { addonObstacles } from '../../addons/compatibility.ts';
 import { obstacle, onCluster, type Work } from '../../model/finding.ts';
 import { allows } from '../../model/finding-codes.ts';
 import { nothingSelected } from '../../model/machine/offline-selection.ts';
 import type { NodeModel } from '../../model/settings/model.ts';
 import { answered, type NodeState } from '../../model/snapshot.ts';
-import { sameVersion } from '../../model/versions.ts';
+import { isOlder, sameVersion } from '../../model/versions.ts';
+import { untestedPlugins } from '../../network/versions.ts';
 import { imageConfiguration } from '../../offline/kubeadm.ts';
 import { etcdPatches, type Member } from '../../releases/etcd-patch.ts';
 import { kubeadmObstacles } from '../../upgrade/obstacles.ts';
@@ -72,7 +74,7 @@ function planUpgrade(
     nodes,
     steps: replacesNodes(direction) ? route.steps : [],
     findings: [
-      ...onCluster([...route.obstacles, ...backupObstacles(situation)]),
+      ...onCluster([...route.obstacles, ...backupObstacles(situation), ...addonFindings(situation, direction)]),
       ...(stored.answered ? stored.value.obstacles : noAnswerFrom(contact, stored)),
       ...machines,
     ],
@@ -131,6 +133,20 @@ function etcdMembers({ cluster, controlPlanes, survey: { api, hosts } }: Situati
     const version = versions?.answered ? versions.value.etcd : undefined;
     return version === undefined ? [] : { name, version, isInRun: controlPlanes.some((one) => one.name === name) };
   });
+}
+
+/** Asks only before the first control plane has the new version. Later, a refusal would leave the cluster between two. */
+function addonFindings(
+  { cluster, contact, survey: { api, hosts }, read }: Situation,
+  direction: Direction,
+): readonly Work[] {
+  const [from, to] = [api.version.answered ? api.version.value : '', cluster.kubernetes_version];
+  const hasBegun = Object.values(hosts).some(({ out_of_service: isOut }) => isOut);
+  if (direction === 'undo' || direction === 'finish' || !isOlder(from, to) || hasBegun) return [];
+  const facts = read.addons(contact);
+  if (!facts.answered) return [noAnswer(facts.reason)];
+  if (!facts.value.ok) return [noAnswer(facts.value.error)];
+  return [...addonObstacles(facts.value.value, from, to), ...untestedPlugins(facts.value.value.releases, to)];
 }
 
 /** An upgrade saves a backup, unless the cluster already stores the new version. */

@@ -1,5 +1,7 @@
 import { isIP } from 'node:net';
 import { hostOfEndpoint, isLoopback } from '../../../core/address.ts';
+import { addonConflicts } from '../../addons/conflicts.ts';
+import { dnsConflicts } from '../../kubeadm-config/dns.ts';
 import { oldestVersion, outdatedTag, versionText } from '../../balancer/haproxy/config.ts';
 import type { ClusterModel } from '../../model/settings/model.ts';
 import type { SettingPath, SettingProblem } from '../../model/settings/problem.ts';
@@ -30,7 +32,11 @@ function bypassesBalancers({ lb_placement, lb_port, endpoint }: ClusterModel): b
 
 /** Finds settings that are valid alone, but give no working cluster. */
 export function settingConflicts(cluster: ClusterModel): readonly SettingProblem[] {
-  const problems: SettingProblem[] = [...networkConflicts(cluster)];
+  const problems: SettingProblem[] = [
+    ...networkConflicts(cluster),
+    ...addonConflicts(cluster),
+    ...dnsConflicts(cluster),
+  ];
   if (cluster.lb_placement === 'kube_vip' && cluster.vip_address === '')
     problems.push({
       code: 'cluster/conflict',

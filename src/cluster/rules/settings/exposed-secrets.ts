@@ -42,6 +42,11 @@ export function exposedSecrets(
   ];
 }
 
+function pathOf(dotted: string): SettingPath {
+  const [setting = '', ...parts] = dotted.split('.');
+  return [setting, ...parts];
+}
+
 /** Finds the URLs with a credential that the package manager or helm would get as an argument. */
 export function exposedUrls(cluster: ClusterModel, hasSecret: (text: string) => boolean): readonly SettingProblem[] {
   const { kubernetes_repository, kubernetes_key_url, network_plugin, network_plugin_repository } = cluster;
@@ -50,7 +55,7 @@ export function exposedUrls(cluster: ClusterModel, hasSecret: (text: string) => 
       .filter(([, url]) => hasCredential(url, hasSecret))
       .map(([name]) => ({
         code: 'cluster/exposed-secret',
-        path: [name],
+        path: pathOf(name),
         message: `"${name}" has a secret, which would be in the process list`,
         help: `${instead}. If the value is no secret, take it out of the vault`,
       }));
@@ -61,6 +66,12 @@ export function exposedUrls(cluster: ClusterModel, hasSecret: (text: string) => 
     ...found(
       { network_plugin_repository, ...(isForHelm && { network_plugin }) },
       'Download the chart with "helm pull", and name its file in "network_plugin"',
+    ),
+    ...Object.entries(cluster.addons).flatMap(([name, { chart = '', repository = '' }]) =>
+      found(
+        { [`addons.${name}.chart`]: chart, [`addons.${name}.repository`]: repository },
+        'Download the chart with "helm pull", and name its file in "chart"',
+      ),
     ),
   ];
 }

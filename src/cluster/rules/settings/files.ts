@@ -10,7 +10,7 @@ import type { SettingProblem } from '../../model/settings/problem.ts';
 import { documentIn } from '../../kubeadm-config/fields.ts';
 
 /** The files of the controller, by absolute paths. A folder has no text. */
-interface Files {
+export interface Files {
   readonly readFile: (path: string) => string | undefined;
   readonly readUnshown?: Files['readFile'];
   readonly exists: (path: string) => boolean;

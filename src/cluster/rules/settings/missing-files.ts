@@ -1,5 +1,6 @@
 import { isAbsolute } from 'node:path';
-import { isUrl, pluginSource } from '../../network/source.ts';
+import { isLocal } from '../../addons/addon.ts';
+import { pluginSource } from '../../network/source.ts';
 import type { ClusterModel, NodeModel } from '../../model/settings/model.ts';
 import type { SettingProblem } from '../../model/settings/problem.ts';
 
@@ -11,7 +12,7 @@ export function missingFiles(
 ): readonly SettingProblem[] {
   const source = pluginSource(cluster);
   // A name without "." and "/" is no file, but a misspelled plugin.
-  const isFile = 'location' in source && !isUrl(source.location) && /[./]/.test(cluster.network_plugin);
+  const isFile = 'location' in source && isLocal(source) && /[./]/.test(cluster.network_plugin);
   const named = {
     before_node: nodes.map((node) => node.before_node),
     after_node: nodes.map((node) => node.after_node),

@@ -20,23 +20,26 @@ export type Definitions = ReadonlyMap<string, readonly Definition[]>;
 export function mergedValues(definitions: Definitions): JsonObject {
   return Object.fromEntries(
     [...definitions].flatMap(([name, all]) => {
-      const value = mergedValue(all);
+      const value = mergedValue(name, all);
       return value === null ? [] : [[name, toJson(value)]];
     }),
   );
 }
 
-function mergedValue(definitions: readonly Definition[]): Value {
-  return definitions.reduce<Value>((weaker, { value }) => merge(weaker, value), null);
+function mergedValue(name: string, definitions: readonly Definition[]): Value {
+  return definitions.reduce<Value>((weaker, { value }) => merge(weaker, value, [name]), null);
 }
 
-function merge(weaker: Value, stronger: Value): Value {
+/** In the values of a chart, null goes on to Helm, for which it removes a default of the chart. */
+const isInChartValues = ([setting, , field]: readonly Value[]): boolean => setting === 'addons' && field === 'values';
+
+function merge(weaker: Value, stronger: Value, path: readonly Value[]): Value {
   if (stronger === OMIT) return weaker;
   if (!isMapping(stronger)) return stronger;
   const merged = new Map(isMapping(weaker) ? weaker : []);
   for (const [key, given] of stronger) {
-    const value = merge(merged.get(key) ?? null, given);
-    if (value === null) merged.delete(key);
+    const value = merge(merged.get(key) ?? null, given, [...path, key]);
+    if (value === null && !(given === null && isInChartValues(path))) merged.delete(key);
     else merged.set(key, value);
   }
   return merged;
@@ -99,6 +102,6 @@ export function placesOf(definitions: Definitions, names: readonly string[]): Re
     if (isMapping(value)) for (const [key, item] of value) visit([...path, keyText(key)], item);
     else if (isList(value)) for (const [index, item] of value.entries()) visit([...path, index], item);
   };
-  for (const name of names) visit([name], mergedValue(definitions.get(name) ?? []));
+  for (const name of names) visit([name], mergedValue(name, definitions.get(name) ?? []));
   return places;
 }

@@ -2,6 +2,7 @@ import { resolve } from 'node:path';
 import { exposedSecrets, exposedUrls } from '../../../cluster/rules/settings/exposed-secrets.ts';
 import { clusterGroups, missingHosts } from '../../../cluster/model/settings/topology.ts';
 import { authorityProblems, fileProblems } from '../../../cluster/rules/settings/files.ts';
+import { addonFileProblems } from '../../../cluster/rules/settings/addon-files.ts';
 import { missingFiles } from '../../../cluster/rules/settings/missing-files.ts';
 import { foreignNames, meantSetting, misnamedGroups, settingsOfNodes } from '../../../cluster/model/settings/names.ts';
 import { settings } from '../../../cluster/model/settings/all.ts';
@@ -102,7 +103,9 @@ function checkValues(
     ...authorityProblems(model, nodes, options),
     ...exposedUrls(model, options.hasSecret ?? (() => false)),
     // A missing file must not stop an operation that does not read it, such as a restore.
-    ...(options.isCheck === true ? missingFiles(model, nodes, options.exists) : []),
+    ...(options.isCheck === true
+      ? [...missingFiles(model, nodes, options.exists), ...addonFileProblems(model, options)]
+      : []),
   ];
   const hosts = [...nodes, ...modelsOf(model.balancer_hosts)];
   report.add([

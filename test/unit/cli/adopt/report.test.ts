@@ -34,6 +34,7 @@ function healthWith(sick = '', more: Partial<Health> = {}): Health {
     answering: new Map(),
     next: 'v1.34.9',
     obstacles: [],
+    releases: [],
     ...more,
   };
 }
@@ -106,6 +107,14 @@ describe('The report says what the failure of a control plane does', () => {
 });
 
 describe('The report', () => {
+  it('lists the releases of Helm', () => {
+    const releases = [{ name: 'shop', namespace: 'sales', chart: 'store', version: '1.2.0' }];
+    const report = clusterReport(clusterOf([nodeOf('cp1')]), healthWith('', { releases }), undefined, now);
+    expect(report.find(({ title }) => title === 'Helm releases')?.items).toMatchObject([
+      { details: ['shop: the chart store 1.2.0 in the namespace sales'] },
+    ]);
+  });
+
   it('has the ends of certificates and of the version', () => {
     const leaves = [
       { name: 'admin.conf', days: 300, renewable: true },

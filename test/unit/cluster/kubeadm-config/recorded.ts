@@ -20,8 +20,10 @@ export function recorded(version: Version, settings: Accepted | 'rejected', file
   return readFileSync(existsSync(path(settings)) ? path(settings) : path('plain'), 'utf8');
 }
 
+export const plainCluster = { addon_overrides: {}, dns_upstreams: [], dns_stub_domains: {} };
+
 export function storedFor(version: Version, settings: Accepted): Stored {
-  const stored = renderedByKubeadm(recorded(version, settings, 'cluster.txt'), '');
+  const stored = renderedByKubeadm(recorded(version, settings, 'cluster.txt'), '', plainCluster);
   if (stored === undefined) throw new Error(`Expected ConfigMaps in the dry run of ${version}`);
   return stored;
 }

@@ -2,7 +2,17 @@ import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { renderedByKubeadm } from '../../../../src/cluster/kubeadm-config/stored.ts';
 import { versions } from './inventories.ts';
-import { allMaps, got, kubectl, onCluster, printed, proxyPods, type Situation, storedFor } from './recorded.ts';
+import {
+  allMaps,
+  got,
+  kubectl,
+  onCluster,
+  plainCluster,
+  printed,
+  proxyPods,
+  type Situation,
+  storedFor,
+} from './recorded.ts';
 
 const [compared, applied] = [{ state: 'compared' }, { state: 'applied' }];
 const summaries = (changes: unknown) =>
@@ -26,6 +36,19 @@ describe.each(versions)('A cluster of kubeadm %s', (version) => {
     });
   });
 
+  it('gets the settings of DNS as changes, which are no hand edits', async () => {
+    const vars = {
+      dns_upstreams: ['192.0.2.53'],
+      dns_stub_domains: { 'corp.example.org': '192.0.2.54' },
+      dns_replicas: 3,
+    };
+    const { refusal, changes } = await on({ vars }, applied);
+    expect(refusal).toBeUndefined();
+    const sent = JSON.stringify(changes);
+    expect(sent).toMatch(/forward \. 192\.0\.2\.53 .*corp\.example\.org:53 .*forward \. 192\.0\.2\.54/);
+    expect(sent).toMatch(/replicas\W+3/);
+  });
+
   it('is read from the dry run', () => {
     expect(storedFor(version, 'tuned')).toMatchObject({
       clusterConfiguration: expect.stringContaining('quota-backend-bytes'),
@@ -36,7 +59,7 @@ describe.each(versions)('A cluster of kubeadm %s', (version) => {
       },
       coreDns: { image: expect.stringContaining('registry.k8s.io/coredns/coredns:v1.12.'), patches: '' },
     });
-    expect(renderedByKubeadm('[dryrun] nothing\n', '')).toBeUndefined();
+    expect(renderedByKubeadm('[dryrun] nothing\n', '', plainCluster)).toBeUndefined();
   });
 
   it.each(['plain', 'tuned'] as const)('that was made with "%s" needs no change', async (made) => {

@@ -64,6 +64,7 @@ function readerFor({ workload, facts, edited = [], read }: Scene): Reader {
       }),
     updates: () => answered({ names: [], findings: [] }),
     offeredVersions: nothing,
+    addons: () => answered({ ok: true, value: { releases: [], deadConversions: [] } }),
     keys: ({ name }) => answered({ host: name, providers: [], reloads: true, problem: '' }),
     hasUnverifiedSettings: () => answered(false),
     storedSettings: () => answered({ obstacles: [] }),

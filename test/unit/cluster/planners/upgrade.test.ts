@@ -56,6 +56,29 @@ describe('an upgrade', () => {
     expect(refusalsOf(await upgraded({ project, running: wanted }))).toEqual([]);
   });
 
+  it('names the releases that exclude the version or use an API that it removes, and a dead conversion webhook', async () => {
+    const release = (name: string, kubeVersion: string, manifest = '') => ({
+      name,
+      namespace: 'a',
+      chart: name,
+      version: '1.0.0',
+      kubeVersion,
+      manifest,
+    });
+    const releases = [
+      release('open', '>=1.22.0-0', 'apiVersion: storage.k8s.io/v1\n'),
+      release('bounded', '>= 1.30.0-0, < 1.35.0-0'),
+      release('alpha', '', 'kind: A\napiVersion: storage.k8s.io/v1alpha1\n'),
+    ];
+    const deadConversions = [{ definition: 'gadgets.example.org', namespace: 'a', name: 'convert' }];
+    const read = { addons: () => answered({ ok: true, value: { releases, deadConversions } }) };
+    const { findings } = await upgraded({ read });
+    expect(findings.filter(({ kind }) => kind === 'refused').map(({ reason }) => reason)).toEqual(
+      saying('a/bounded', 'a/alpha (alpha 1.0.0) uses storage.k8s.io/v1alpha1, which v1.35 removes', 'a/convert'),
+    );
+    expect(refusalsOf(await upgraded({ read, running: wanted }))).toEqual([]);
+  });
+
   it('is refused if --limit puts a worker before a control plane', async () => {
     expect(refusalsOf(await upgraded({ limit: ['cp1', 'w1'] }))).toEqual(['upgrade/left-out']);
   });

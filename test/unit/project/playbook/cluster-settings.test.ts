@@ -61,8 +61,8 @@ describe('hlb check refuses', () => {
     ['timeout_factor: 0.5', 'Expected a number of at least 1'],
     ['encrypt_secret: true', '1:1 error cluster/misspelled-setting'],
     ['backup_recipient: me', '1:1 error cluster/misspelled-setting'],
-    ['addons: {}', 'Did you mean "addon_overrides"?'],
-    ['upstream_dns_servers: [192.0.2.53]', 'Did you mean "addon_overrides"?'],
+    ['corefile: x', 'Did you mean "addon_overrides"?'],
+    ['upstream_dns_servers: [192.0.2.53]', 'Did you mean "dns_upstreams"?'],
     [
       'kubeadm_config: {apiServer: {extraArgs: {disable-admission-plugins: "PodSecurity,NodeRestriction"}}}',
       '1:42 error cluster/owned-field: The inventory must not disable the admission plugin NodeRestriction',

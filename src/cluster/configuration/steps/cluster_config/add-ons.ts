@@ -11,7 +11,7 @@ type ProxySettings = AddOn & { readonly configuration: string };
 /** kubeadm has no patches for the Corefile, nor before v1.37 for kube-proxy, so hlb sets these fields after it. */
 export function overridden(
   addOn: 'coredns' | 'kube-proxy',
-  { Corefile, ...pods }: AddOn['overridable'],
+  { Corefile, replicas, ...pods }: AddOn['overridable'],
 ): readonly Change[] {
   const patch = (object: string, type: string, value: unknown): Change =>
     kubectlRun(adminKubeconfig, [...inSystem, 'patch', object, `--type=${type}`, '--patch-file=/dev/stdin'], {
@@ -28,6 +28,7 @@ export function overridden(
   const restart = kubectlRun(adminKubeconfig, [...inSystem, 'rollout', 'restart', workload]);
   return [
     ...(Corefile === undefined ? [] : [patch('configmap/coredns', 'merge', { data: { Corefile } }), restart]),
+    ...(replicas === undefined ? [] : [patch(workload, 'merge', { spec: { replicas } })]),
     ...(fields.length === 0 ? [] : [patch(workload, 'json', fields)]),
   ];
 }

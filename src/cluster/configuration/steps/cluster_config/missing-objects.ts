@@ -12,6 +12,8 @@ import { inSystem } from '../../../objects/system-namespace.ts';
 import { addOnWorkloads, NamedObject, nameOf, readObjects } from '../../../control-plane/host/kubeadm-objects.ts';
 import { type Ask, queriesOf, readWith } from '../../../workloads/host/workloads.ts';
 import { addOnsOf, rejection } from '../../../kubeadm-config/documents.ts';
+import { dnsOverrides } from '../../../kubeadm-config/dns.ts';
+import { textAt } from '../../../objects/kube-objects.ts';
 import { Mapping } from '../../../kubeadm-config/fields.ts';
 import type { Patch } from '../../../kubeadm-config/files.ts';
 import {
@@ -88,11 +90,13 @@ function refreshing(
   { cluster }: Rendering,
   addOn: 'kube-proxy' | 'coredns',
   names: readonly string[],
+  corefile: string,
 ): readonly Change[] {
+  const stated = addOn === 'coredns' ? dnsOverrides(cluster, corefile) : (cluster.addon_overrides[addOn] ?? {});
   const workload = addOnWorkloads[addOn];
   const restarts = names.some((name) => /^(configmap|serviceaccount)\//.test(name));
   return [
-    ...(restarts || names.includes(workload) ? overridden(addOn, cluster.addon_overrides[addOn] ?? {}) : []),
+    ...(restarts || names.includes(workload) ? overridden(addOn, stated) : []),
     ...(restarts ? [kubectlRun(adminKubeconfig, [...inSystem, 'rollout', 'restart', workload])] : []),
   ];
 }
@@ -124,9 +128,10 @@ export function completing(p: Rendering, seen: Seen, written: readonly string[] 
   if (foreign.length > 0)
     return refuse(`kubeadm does not create ${foreign.join(', ')}`, { help: 'Restore that with the tool that made it' });
   const namesFor = (addOn: string) => problems.flatMap(({ purpose, objects }) => (purpose === addOn ? objects : []));
+  const corefile = textAt(rendered.get('configmap/coredns'), 'data', 'Corefile');
   const changes = [
     ...[...rendered].flatMap(([name, object]) => (names.includes(name) ? writing(name, object) : [])),
-    ...addOnsOf(p.cluster).flatMap((addOn) => refreshing(p, addOn, namesFor(addOn))),
+    ...addOnsOf(p.cluster).flatMap((addOn) => refreshing(p, addOn, namesFor(addOn), corefile)),
   ];
   return plan(changes, { then });
 }

@@ -1,5 +1,7 @@
-import { pluginWork, releaseWork, versionObstacle } from '../../installed.ts';
-import type { Chart, Manifest } from '../../source.ts';
+import type { Manifest } from '../../../addons/addon.ts';
+import type { Installed } from '../../../addons/host/installed.ts';
+import type { PluginChart } from '../../source.ts';
+import { versionObstacle } from '../../versions.ts';
 import type { Work } from '../../../model/finding.ts';
 import type { JsonObject } from '../../../../core/value.ts';
 import { textAt } from '../../../objects/kube-objects.ts';
@@ -12,9 +14,13 @@ import type { RunningPlugin } from './running.ts';
 export interface PluginSpec {
   /** The value of `network_plugin`. */
   readonly name: string;
-  readonly source: Chart | Manifest;
+  readonly source: PluginChart | Manifest;
   /** As in the record. */
   readonly origin: string;
+  /** What the cluster has of it. */
+  readonly installed: Partial<Pick<Installed, 'record' | 'release'>>;
+  /** What `hlb plan` lists for it as an add-on. */
+  readonly work: readonly Work[];
   /** The objects of a manifest; undefined if it was not read. */
   readonly objects: readonly JsonObject[] | undefined;
   readonly podSubnet: string;
@@ -37,9 +43,9 @@ export function hostProblem(spec: PluginSpec, running: RunningPlugin | undefined
 }
 
 /** Reports whether the plugin of the inventory is the one that runs. */
-function isRunning({ source, objects }: PluginSpec, running: RunningPlugin): boolean {
+function isRunning({ source, objects, installed: { release } }: PluginSpec, running: RunningPlugin): boolean {
   if (source.kind === 'chart')
-    return running.release !== undefined && (source.location !== '' || running.release.chart === source.name);
+    return release !== undefined && (source.location !== '' || release.chart === source.name);
   const ids = (objects ?? [])
     .filter(({ kind }) => kind === 'DaemonSet' || kind === 'Deployment')
     .map((one) => `${textAt(one, 'metadata', 'namespace') || 'default'}/${textAt(one, 'metadata', 'name')}`);
@@ -49,7 +55,7 @@ function isRunning({ source, objects }: PluginSpec, running: RunningPlugin): boo
 /** Lists what is due on a running cluster, or refuses a second plugin. */
 export function dueWork(spec: PluginSpec, running: RunningPlugin): readonly Work[] | Refused {
   const { name, source, origin } = spec;
-  const { release, record } = running;
+  const { release, record } = spec.installed;
   const isKnown = source.kind === 'manifest' && (spec.objects === undefined || record?.origin === origin);
   const evidence = otherPlugin(spec.hosts, running);
   if (!isRunning(spec, running) && evidence === undefined)
@@ -59,12 +65,10 @@ export function dueWork(spec: PluginSpec, running: RunningPlugin): readonly Work
       `"network_plugin" is ${name}, but the cluster has another plugin, or one that was installed in another way: ${evidence}`,
       'hlb never installs a second one. Set "network_plugin: none" to keep it, or see "hlb doc network_plugin"',
     );
-  const moved =
-    record === undefined || record.origin === origin ? [] : [pluginWork(`the network plugin ${name} has changed`)];
-  if (source.kind === 'manifest' || release === undefined) return moved;
-  const obstacle = versionObstacle(source, release.version);
-  if (obstacle !== undefined) return refused(obstacle, 'Set "network_plugin_version" to each minor version in turn');
-  return [...moved, ...releaseWork(source, release, record)];
+  // A manifest that runs without a record was applied by hand. The next bootstrap.yml records it.
+  if (source.kind === 'manifest') return record === undefined ? [] : spec.work;
+  const obstacle = release && versionObstacle(source, release.version);
+  return obstacle ? refused(obstacle, 'Set "network_plugin_version" to each minor version in turn') : spec.work;
 }
 
 /** Lists the DaemonSets of the plugin whose rollout can end; it cannot while a node is down. */

@@ -1,3 +1,4 @@
+import { get } from '../../../addons/host/kubectl.ts';
 import { err, ok, type Result } from '../../../../core/result.ts';
 import type { CommandQuery } from '../../../../host/observation.ts';
 import type { Seen } from '../../../../modules/contract/define.ts';
@@ -5,7 +6,6 @@ import { complaintOf } from '../../../objects/kubectl.ts';
 import type { Work } from '../../../model/finding.ts';
 import { mustRefusePolicies, refusalName } from '../../policies.ts';
 import type { NetworkCluster } from '../../source.ts';
-import { get } from './running.ts';
 
 /** Compares the admission policy that refuses NetworkPolicies with the inventory. */
 

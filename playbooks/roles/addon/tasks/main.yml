@@ -1,0 +1,3 @@
+- name: Install or upgrade {{ addon_name }}
+  addon:
+    name: "{{ addon_name }}"
