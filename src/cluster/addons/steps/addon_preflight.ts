@@ -75,7 +75,7 @@ function check(addon: Addon, installed: Installed, around: Around): Checked {
 }
 
 function checkAll({ cluster, node }: Params, ask: Ask, inputs: Inputs, context: Context): readonly Checked[] {
-  const around = aroundOf({ ask, cluster, node, inputs, context, check: { showsDiffs: context.diff === true } });
+  const around = aroundOf({ ask, cluster, node, inputs, context, check: { showsDiffs: context.diff } });
   const recorded = askAllRecords(ask);
   const places = addonsOf(cluster).map((addon) => ({ ...placeOf(addon), addon }));
   const all = readInstalled(ask, places, () => recorded().records, 'whole');
