@@ -47,6 +47,7 @@ export const suites: readonly Suite[] = [
   suite('all', 'balancers', 'lab/migrate-balancers'),
   suite('all', 'adopt', 'k8s/adopt'),
   suite('all', 'addon-safety', 'k8s/addon-safety'),
+  suite('all', 'everyday', 'k8s/everyday'),
   suite('all', 'demo', 'k8s/demo'),
   suite('all', 'defaults', 'k8s/defaults'),
   suite('all', 'worst-day', 'k8s/worst-day'),
