@@ -61,6 +61,15 @@ const BatchStart = fields({
 });
 export type BatchStart = z.output<typeof BatchStart>;
 
+/** A rollout waits between two batches, for a time or for a confirmation. In check mode it only says so. */
+const RolloutPause = fields({
+  type: z.literal('rollout-pause'),
+  at: time,
+  message: text,
+  /** The hosts of the rollout that have not begun. */
+  remaining: texts,
+});
+
 const TaskStart = fields({
   type: z.literal('task-start'),
   at: time,
@@ -299,6 +308,7 @@ export const Event = z.discriminatedUnion('type', [
   PlayStart,
   PlaySkipped,
   BatchStart,
+  RolloutPause,
   TaskStart,
   Intent,
   HostRetry,

@@ -67,6 +67,8 @@ export function createRedactEvent(redactor: Redactor, isPublic: (host: string) =
         return apply({ name: text, place }, event);
       case 'batch-start':
         return apply({ playId: generated, hosts, note: text }, event);
+      case 'rollout-pause':
+        return apply({ message: text, remaining: hosts }, event);
       case 'task-start':
         return apply({ playId: generated, taskId: generated, name: text, module: text, hosts, place }, event);
       case 'intent':

@@ -41,8 +41,10 @@ export interface Controller {
   ) => Promise<{ readonly code: number; readonly stdout: string; readonly stderr: string }>;
   /** Returns the body that a server answers with, for `lookup('url')`. */
   readonly fetchUrl: (request: UrlRequest) => Promise<Result<string, string>>;
-  /** Asks the operator a question. Rejects if nobody can answer. */
-  readonly prompt: (question: string, echo: boolean) => Promise<string | undefined>;
+  /** Whether somebody at a terminal can answer `prompt`. */
+  readonly canAsk: boolean;
+  /** Asks the operator a question. Resolves to undefined if nobody answers, or if `signal` withdraws the question. */
+  readonly prompt: (question: string, echo: boolean, signal?: AbortSignal) => Promise<string | undefined>;
   readonly workingDirectory: string;
   readonly home: string;
   /** The path of the ansible.cfg that Ansible would read; absent if there is none. */

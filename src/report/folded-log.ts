@@ -102,6 +102,7 @@ export function runLines(event: Event, paint: Paint): readonly string[] {
     return wrapped(paint('dim', text), '  ', paint);
   }
   if (event.type === 'guard-verdict') return verdictText(event, paint);
+  if (event.type === 'rollout-pause') return wrapped(paint('yellow', printable(event.message)), '  ', paint);
   if (event.type === 'operation-plan') return planLines(event, paint);
   return event.type === 'warning' ? warningText(event, paint) : [];
 }

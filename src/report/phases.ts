@@ -8,7 +8,7 @@ import { wrapped } from '../core/wrapped.ts';
 import { durationText, elapsedText } from './duration.ts';
 import { failureText } from './failure-text.ts';
 import { createFailures, type FailureGroup } from './failures.ts';
-import { planLines, verdictText } from './folded-log.ts';
+import { planLines, runLines, verdictText } from './folded-log.ts';
 import type { Log, LogOptions } from './log.ts';
 import { createRecap, type Recap } from './recap.ts';
 import { marginText, probeText } from './recap-text.ts';
@@ -70,6 +70,7 @@ export function createPhaseLog({ paint, command }: Omit<LogOptions, 'verbosity'>
       batch = { ...event, changes: 0 };
       return ended;
     }
+    if (event.type === 'rollout-pause') return [...endBatch(event.at), ...begin('Paused'), ...runLines(event, paint)];
     if (event.type === 'task-start') return begin(withoutRole(event.name));
     if (event.type === 'host-result' && rows.running().length === 0) return begin('Check the cluster');
     if (event.type === 'host-wait') return begin(printable(event.message), event.at - event.seconds * 1000);
@@ -124,10 +125,12 @@ function endingOf(recap: Recap, failures: readonly FailureGroup[], options: Omit
 }
 
 function verdictOf(recap: Recap, { paint, command }: Omit<LogOptions, 'verbosity'>) {
-  const { exitCode, partialChanges, check, durationMs } = recap;
+  const { exitCode, partialChanges, check, durationMs, remaining } = recap;
   const changed = recap.changed + partialChanges;
   const changes = counted(changed, 'change');
-  const again = command === undefined ? 'the same command' : `"${command({})}"`;
+  const again = command === undefined ? 'the same command' : `"${command({ remaining })}"`;
+  if (exitCode === exitCodes.pending && remaining !== undefined)
+    return [paint('yellow', `Paused after ${changes}. To continue, run ${again}.`)];
   if (exitCode === exitCodes.pending && !check)
     return [paint('yellow', `Paused after ${changes}. To continue, run the command again with a new deadline.`)];
   if (exitCode === exitCodes.ok || exitCode === exitCodes.pending) {

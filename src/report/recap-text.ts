@@ -28,7 +28,9 @@ export interface RecapTextOptions {
   readonly command?: CommandText | undefined;
 }
 
-export type CommandText = (change: { readonly limit?: readonly string[]; readonly check?: false }) => string;
+export type CommandText = (
+  change: { readonly limit?: readonly string[]; readonly check?: false } & Pick<Recap, 'remaining'>,
+) => string;
 
 /**
  * Returns the last lines of a report: failures, handlers that did not run, counts by host, changes and the next step.
@@ -224,7 +226,7 @@ function totals(recap: Recap, withRoundTrips: boolean): string {
 const limitedHosts = 8;
 
 function nextText(
-  { check, hosts, changed, partialChanges, exitCode, unfinished, refusals }: Recap,
+  { check, hosts, changed, partialChanges, exitCode, unfinished, refusals, remaining }: Recap,
   { command, paint }: RecapTextOptions,
 ): readonly string[] {
   const bad = Object.entries(hosts).flatMap(([name, { failed, unreachable }]) =>
@@ -235,6 +237,7 @@ function nextText(
   const next = (change: Parameters<CommandText>[0]): readonly string[] =>
     command === undefined ? [] : [`  ${command(change)}`];
   if (exitCode === exitCodes.interrupted) return [paint('yellow', lead('Interrupted.')), ...next({})];
+  if (exitCode === exitCodes.pending && remaining !== undefined) return [paint('yellow', lead('Paused.')), ...next({})];
   if (refusals.length > 0) {
     const text = 'No further host is changed.';
     return [paint('red', command === undefined ? text : `${text} When the cause is gone:`), ...next({})];

@@ -10,6 +10,8 @@ export interface Recap {
   /** True if hosts that did not fail have not done all their tasks. */
   readonly unfinished: boolean;
   readonly workloads?: string | undefined;
+  /** If the run ended in a pause: the hosts of that rollout that have not begun. */
+  readonly remaining?: readonly string[] | undefined;
   readonly hosts: Readonly<Record<string, HostCounts>>;
   /** The number of tasks that ran on at least one host. */
   readonly tasks: number;
@@ -45,6 +47,7 @@ export interface RecapGatherer {
 
 export function createRecap(): RecapGatherer {
   let check = false;
+  let remaining: Recap['remaining'];
   let requests: ApiFigures | undefined;
   const tasks = new Map<string, TaskStart>();
   const named = new Set<string>();
@@ -60,6 +63,8 @@ export function createRecap(): RecapGatherer {
       else if (event.type === 'play-start') for (const host of event.hosts) named.add(host);
       else if (event.type === 'task-start') tasks.set(event.taskId, event);
       else if (event.type === 'guard-verdict') verdicts.set(event.guard, event);
+      else if (event.type === 'rollout-pause') remaining = event.remaining;
+      else if (event.type === 'batch-start') remaining = undefined;
       else if (event.type === 'api-requests') requests = event;
       else if (event.type === 'handler-not-run') handlersNotRun.push(event);
       else if (event.type === 'host-result') {
@@ -79,6 +84,7 @@ export function createRecap(): RecapGatherer {
         exitCode,
         unfinished,
         workloads,
+        remaining,
         // As in Ansible, a host that only ran delegated tasks has no row.
         hosts: Object.fromEntries(
           Object.entries(hosts).filter(([name, counts]) => named.has(name) || hasResults(counts)),

@@ -125,6 +125,7 @@ export function createTaskRows(): TaskRows {
         case 'host-result':
           return result(event);
         case 'play-skipped':
+        case 'rollout-pause':
         case 'run-end':
           return begin([]);
         case 'run-start':

@@ -135,6 +135,7 @@ export async function runPlay(dir: string, options: PlayOptions = {}, gate?: Gat
         return { code: 0, stdout, stderr };
       },
       fetchUrl: async ({ url }) => err(`No test asks for ${url}`),
+      canAsk: true,
       prompt: async () => 'answer',
       python: () => '/usr/bin/python3',
       password: ({ initial = 'secret' }) => ({ text: initial }),

@@ -14,14 +14,14 @@ type Hides = (text: string) => boolean;
  * Returns a function that formats the given command line with changes, so that the user can run it again. A variable
  * that may be secret is left to the shell; `hides` returns whether a text has a known secret.
  */
-export function commandTextOf(command: Command, hides: Hides): CommandText {
+export function commandTextOf(command: Command, hides: Hides, args: readonly string[] = command.args): CommandText {
   return ({ limit, check }) => {
     const changed = new Set([
       ...(limit === undefined ? [] : ['limit']),
       ...(check === undefined ? [] : ['check', 'exitCode']),
     ]);
     const words = [
-      ...command.args.map(shellQuote),
+      ...args.map(shellQuote),
       ...givenWords(command, (name) => !changed.has(name), hides),
       ...(limit === undefined ? [] : ['--limit', shellQuote(limit.join(','))]),
     ];

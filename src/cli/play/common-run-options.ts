@@ -80,6 +80,7 @@ function createController(system: System, ask: Ask): Controller {
     env: (name) => system.env[name],
     pipe: (command) => runProgram('/bin/sh', ['-c', command], { cwd: system.cwd }),
     fetchUrl: (request) => fetchUrl(request, system),
+    canAsk: system.canAsk,
     prompt: ask,
     workingDirectory: system.cwd,
     home: system.home,

@@ -120,7 +120,9 @@ export async function runVerb(
 
   return play([playbook], options, system, {
     given: sharedOptions(command),
-    command: (hides) => () => commandTextOf(command, hides)({}),
+    // The other verbs find out by themselves which hosts are done.
+    command: (hides) => (change) =>
+      commandTextOf(command, hides, verb.name === 'restart' ? change.remaining : undefined)({}),
     ...(typeof found === 'object' && { passwords: found.passwords }),
     afterwards: async (ran) => {
       const extraVars = new Map([...ran.extraVars].filter(([name]) => name !== 'kubernetes_version'));
