@@ -13,7 +13,10 @@ const Reported = z.object({ findings: z.array(Finding) });
  * Collects the reports of the modules `due` and `due_rule`, grouped by playbook. Shipped playbooks come in the order of
  * their work, all others in that of their first reports. `only` limits the pending work to these hosts; faults count on all.
  */
-export function createDueCollector(only?: ReadonlySet<string>): {
+export function createDueCollector(
+  only?: ReadonlySet<string>,
+  keepsDiffs = false,
+): {
   readonly emit: (event: Event) => void;
   readonly work: () => readonly DueWork[];
 } {
@@ -34,7 +37,7 @@ export function createDueCollector(only?: ReadonlySet<string>): {
       // The result of a loop repeats those of its items.
       const { data } = Reported.safeParse(event.result);
       if (event.outcome !== 'ok' || data === undefined) return;
-      for (const one of data.findings) findings.push(one);
+      for (const { diffs, ...one } of data.findings) findings.push(keepsDiffs && diffs ? { ...one, diffs } : one);
     },
     work: () => workOf(findings.filter(({ kind, host }) => kind !== 'due' || only?.has(host) !== false)),
   };

@@ -74,12 +74,13 @@ export async function findDue(
     const reads = options.binds && collectPlanInputs(usual, input, options, options.binds.file);
     const runOptions = reads?.options ?? usual;
     const pending: Play[] = [];
-    const collector = createDueCollector(only);
+    const diff = options.diff === true;
+    const collector = createDueCollector(only, diff);
     const emit: RunOptions['emit'] = (event) => {
       collector.emit(event);
       runOptions.emit(event);
     };
-    const { exitCode } = await run({ ...runOptions, emit }, gate);
+    const { exitCode } = await run({ ...runOptions, emit, diff }, gate);
     const isBlocked = blockingIn(collector.work()).length > 0;
     // In a broken cluster later questions may fail, which must not hide the cause.
     if (exitCode !== exitCodes.ok && !(isBlocked && playbook === 'due.yml')) return exitCode;
@@ -101,7 +102,7 @@ export async function findDue(
       const own = {
         ...(one.kind === 'due' ? runOptions : usual),
         playbooks,
-        diff: options.diff === true,
+        diff,
         ...(only && { limit: only }),
       };
       work.push(isEarly ? one : { ...one, margin: await preview(own, preparer, isNext) });

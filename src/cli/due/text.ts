@@ -4,10 +4,10 @@ import { printable, printableLine } from '../../core/printable.ts';
 import { wrapped } from '../../core/wrapped.ts';
 import { shellQuote } from '../../language/python/shell-quote.ts';
 import { counted, inOrder, someNames } from '../../report/counted.ts';
-import { diffText } from '../../report/unified-diff.ts';
 import { variableText } from '../input/extra-vars.ts';
 import { nextCommand, optionsForOperation } from '../play/next-command.ts';
 import { blockingIn, type DueWork } from '../../cluster/rules/work.ts';
+import { diffLines, diffsOf } from './diffs.ts';
 import type { Margin } from './margins.ts';
 
 export interface PreviewedWork extends DueWork {
@@ -96,6 +96,7 @@ function driftLines(drift: readonly DueWork[], options: string, paint: Paint): r
     paint('yellow', 'Drift, which "hlb apply" does not erase:'),
     ...drift.flatMap(({ keep = [], ...one }) => [
       ...reasonsOf(one, paint).flatMap((reason) => wrapped(`  ${reason}`, '    ', paint)),
+      ...diffLines(one, paint).map((line) => `    ${line}`),
       ...(keep.length === 0 ? [] : ['    To keep that, merge these lines into the inventory:']),
       ...keep.map((line) => `      ${line}`),
     ]),
@@ -106,7 +107,7 @@ function driftLines(drift: readonly DueWork[], options: string, paint: Paint): r
 export function itemLines(one: PreviewedWork, options: string, lead: string, paint: Paint): readonly string[] {
   const indent = ' '.repeat(lead.length);
   const command = commandOf(one, options) ?? one.advice;
-  const { lowest, refused, impact = [], diffs = [] } = one.margin ?? {};
+  const { lowest, refused, impact = [] } = one.margin ?? {};
   const reasons = reasonsOf(one, paint);
   // Changed settings are a list below the name of their playbook.
   const inHeading = one.hosts[0]?.change === undefined ? 1 : 0;
@@ -125,7 +126,7 @@ export function itemLines(one: PreviewedWork, options: string, lead: string, pai
   ];
   return [
     ...text.flatMap((line) => wrapped(line, `${indent}  `, paint)),
-    ...diffs.flatMap((diff) => diffText(diff, paint)).map((line) => indent + line),
+    ...diffLines(one, paint).map((line) => indent + line),
     ...(command === undefined ? [] : [`${indent}${command}`]),
   ];
 }
@@ -153,16 +154,17 @@ function reasonsOf({ hosts }: DueWork, { page }: Paint): readonly string[] {
 /** `given` are the operator's options, for the command. */
 export function dueJson(one: PreviewedWork, given: string): object {
   const { playbook, vars, kind, hosts, keep, margin } = one;
+  const diffs = diffsOf(one);
   return {
     playbook: playbook ?? null,
     vars,
     kind,
-    hosts,
+    hosts: hosts.map(({ diffs: _, ...rest }) => rest),
     keep: keep ?? null,
     lowest: margin?.lowest ?? null,
     refused: margin?.refused ?? null,
     ...(margin?.impact && { impact: margin.impact }),
-    ...(margin?.diffs && { diffs: margin.diffs }),
+    ...(diffs.length > 0 && { diffs }),
     command: commandOf(one, given) ?? null,
     ...(one.advice !== undefined && { advice: one.advice }),
   };

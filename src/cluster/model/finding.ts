@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { Diff } from '../../core/events.ts';
 import type { Code, ObstacleCode } from './finding-codes.ts';
 
 /** What repair-nodes.yml can do on a host. `kubelet` restarts it, `node` also labels the new Node, and a component gets a new manifest. */
@@ -42,6 +43,8 @@ export const Finding = z.object({
   change: z.object({ of: z.enum(['control plane', 'worker', 'cluster']), effect: z.string() }).exactOptional(),
   /** For a hand edit: the lines of inventory that would keep it. */
   keep: z.array(z.string()).exactOptional(),
+  /** What the playbook would change in files, for `hlb plan --diff`. The rule hides the secrets that are in no vault. */
+  diffs: z.array(Diff).exactOptional(),
   repair: Repair.exactOptional(),
   /** The log that may have the cause: of a unit that has exited, or of kubelet about a subject. The survey quotes it. */
   log: z.enum(['kubelet', 'containerd', 'node-status', 'static-pods']).exactOptional(),
