@@ -30,7 +30,7 @@ const configuring = [
 /** The playbooks whose pending work depends on a one-time allowance. A repair that needs one brings its own. */
 const readers: Readonly<Record<string, readonly string[]>> = {
   change: configuring,
-  drift: [...configuring, 'addons.yml'],
+  drift: [...configuring, 'addons.yml', 'update-backends.yml'],
   addon: ['addons.yml', 'bootstrap.yml'],
   'node/reinstalled': ['add-worker.yml', 'bootstrap.yml'],
   'node/removed': ['add-control-plane.yml', 'add-worker.yml', 'bootstrap.yml'],

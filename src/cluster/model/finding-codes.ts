@@ -76,6 +76,7 @@ export const risks = {
   'drift/settings': 'Hand edits of the control plane, kubelet and the add-ons are erased.',
   'drift/labels': 'Hand edits of labels and taints are erased.',
   'drift/network': 'Hand edits of the network plugin are erased.',
+  'drift/balancer': "Hand edits of haproxy's configuration are erased.",
   'drift/addon': 'With `:NAME`: hand edits of this add-on are erased.',
   'addon/takeover': 'With `:NAME`: this add-on takes over a release or objects that hlb has not installed for it.',
   'addon/data-loss':
