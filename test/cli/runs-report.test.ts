@@ -77,4 +77,20 @@ describe('hlb runs report', () => {
     expect(page).toMatch(/<li><strong>Something slow<\/strong> on w1, w2 <span class="faint">site\.yml:7:7</);
     expect(page).toMatch(/<summary>.*<strong>First<\/strong>/);
   });
+
+  it('has stored the events that lead to a change before the change begins', async () => {
+    const copying = lines(
+      '- hosts: w1',
+      '  gather_facts: false',
+      '  tasks:',
+      '    - name: First',
+      '      command: echo first',
+      '      register: first',
+      '    - name: Copy the event log',
+      '      shell: cd {{ playbook_dir }}; cp .local/state/hlb/runs/*/events.ndjson.gz {{ first.stdout }}.gz',
+    );
+    const rig = await setupHlb({ 'site.yml': copying, hosts });
+    expect((await rig.hlb(args)).code).toBe(0);
+    expect(gunzipSync(readFileSync(join(rig.dir, 'first.gz'))).toString()).toContain('"name":"Copy the event log"');
+  });
 });

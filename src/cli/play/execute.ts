@@ -128,7 +128,7 @@ export async function execute(
     system.err.write(redactor.text(text));
     return code;
   } finally {
-    events?.close();
+    events?.flush();
     await view.end();
     if (hasSucceeded) {
       const next = (await afterwards?.(input)) ?? conclusion?.next;

@@ -13,7 +13,7 @@ import type { PlayOptions } from '../play/options.ts';
 import { problem } from '../problem.ts';
 import type { System } from '../../system/system.ts';
 import { changingHosts, type Earlier, earlierOf, lastRun, nothing, obsoleteRuns, workOf } from './earlier.ts';
-import { type EventLog, openEventLog } from '../../engine/runs/event-log.ts';
+import { type EventLog, openEventLog, withEventsFirst } from '../../engine/runs/event-log.ts';
 import { inputDigests } from './inputs.ts';
 import { thisProcess } from '../../engine/runs/process.ts';
 import { continueRun, problemsOf, runToResume } from './resume.ts';
@@ -93,6 +93,7 @@ export function beginRun(beginning: RunBeginning, system: System): Result<BegunR
       journal = openFileJournal(store.add(runId), { key, redact, onProblem: lost });
       journal.write([run, ...carried]);
       events = openEventLog(store.eventsOf(runId));
+      journal = withEventsFirst(journal, events);
       removeOldest(store);
     }
   } catch (error) {

@@ -5,15 +5,16 @@ import { limits } from '../../core/limits.ts';
 import { type PlaceJson, placeJson } from '../../core/place-json.ts';
 import { type Location, lineText } from '../../core/source.ts';
 import type { JsonObject } from '../../core/value.ts';
+import type { Journal } from '../journal/journal.ts';
 
 /** Keeps the events of a run, so that its report can be written later. */
 export interface EventLog {
   readonly emit: (event: Event) => void;
   /** Writes the events that are still in memory. */
-  readonly close: () => void;
+  readonly flush: () => void;
 }
 
-/** The time between two writes. A killed run loses the events since the last one. */
+/** The longest time between two writes. A killed run loses the events since the last one. */
 const delayMs = 200;
 /** Longer text is written without waiting for this time. */
 const mostInMemory = 1_000_000;
@@ -65,7 +66,18 @@ export function openEventLog(path: string, most: number = limits.eventLogCharact
         'This run had more events than are kept of a run. The following tasks and failures are missing here';
       add(JSON.stringify({ type: 'warning', severity: 'error', at: event.at, message }));
     },
-    close: write,
+    flush: write,
+  };
+}
+
+/** Writes the events before each intent, so that the report of a killed run knows the task of every change that began. */
+export function withEventsFirst(journal: Journal, events: EventLog): Journal {
+  return {
+    ...journal,
+    commit: (records) => {
+      events.flush();
+      return journal.commit(records);
+    },
   };
 }
 

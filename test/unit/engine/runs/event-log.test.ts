@@ -56,7 +56,7 @@ function keep(some: readonly Event[], most?: number): string {
   const log = openEventLog(path, most);
   for (const event of some) {
     log.emit(event);
-    log.close();
+    log.flush();
   }
   return path;
 }
