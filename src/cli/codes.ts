@@ -199,7 +199,7 @@ export const cliCodes = {
   'cli/user-name': {
     title: 'A name does not suit a user of the cluster',
     explanation:
-      'hlb kubeconfig takes your name on this machine, unless --name gives another. It has no colon, because Kubernetes keeps such names for its components.',
+      'hlb kubeconfig takes your name on this machine, unless --name gives another. It has no colon, because Kubernetes keeps such names for its components. --revoke takes a name from "hlb kubeconfig --list".',
   },
   'cli/no-api-server': {
     title: 'No API server answers',
@@ -210,6 +210,11 @@ export const cliCodes = {
     title: 'The cluster issued no certificate that it accepts',
     explanation:
       'hlb kubeconfig creates and approves a CertificateSigningRequest, which kube-controller-manager signs. A cluster with an external CA cannot do that. Nothing was written.',
+  },
+  'cli/access-remains': {
+    title: 'A revocation has not ended all access of a name',
+    explanation:
+      'Kubernetes cannot revoke a certificate, so "hlb kubeconfig --revoke" deletes the bindings that hlb has created for the name. Your own bindings for that user, or for a group from --group, apply until the certificate expires or the CA is rotated.',
   },
   'cli/kubeconfig-file': {
     title: 'A kubeconfig has content that hlb must not replace',

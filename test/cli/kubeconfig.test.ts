@@ -11,6 +11,12 @@ import { type Ran, setupHlb } from '../rig/hlb.ts';
 
 const inventory = 'control_plane: {hosts: {cp1: , cp2: }, vars: {ansible_host: 127.0.0.1, ansible_port: 1}}\n';
 
+const earlierBinding = {
+  metadata: { name: 'hlb:admin:alice' },
+  roleRef: { name: 'cluster-admin' },
+  subjects: [{ kind: 'Group', name: 'hlb:admin:alice' }],
+};
+
 describe('hlb kubeconfig', () => {
   it.each([
     ['--group system:masters', 'cannot be revoked'],
@@ -26,6 +32,11 @@ describe('hlb kubeconfig', () => {
     ['--output -', 'the kubeconfig is printed'],
     ['--context=', 'not empty'],
     ['--merge --output file', 'cannot be used with'],
+    ['--role edit', 'admin, view'],
+    ['--role view --group viewers', 'cannot be used with'],
+    ['--revoke alice --role view', 'cannot be used with'],
+    ['--revoke alice --json', 'cannot be used with'],
+    ['--list --merge', 'cannot be used with'],
   ])('refuses %s', async (args, reason) => {
     const { hlb } = await setupHlb({ 'hosts.yml': inventory });
     const ran = await hlb(['kubeconfig', '-i', 'hosts.yml', ...args.split(' ')]);
@@ -64,23 +75,38 @@ describe('hlb kubeconfig on a cluster that answers and refuses all changes', () 
 case $* in
   *'config view'*) printf 'https://127.0.0.1:${port} ${tls.cert.toString('base64')}' ;;
   *readyz*) ;;
+  *clusterrolebindings,rolebindings*) echo '${JSON.stringify({ items: [earlierBinding] })}' ;;
+  *'get --output=json configmap'*) ;;
   *) echo 'Error from server (Forbidden)' >&2; exit 1 ;;
 esac`;
     await write('bin/kubectl', kubectl, 0o755);
     const env = { PATH: `${join(dir, 'bin')}:${process.env['PATH']}` };
-    const ran = await hlb(['kubeconfig', '-i', 'hosts.yml', '--merge', ...args(port)], env);
+    const ran = await hlb(['kubeconfig', '-i', 'hosts.yml', ...args(port)], env);
     expect(existsSync(join(dir, '.kube'))).toBe(false);
     return ran;
   }
 
   it('quotes the refusal to sign', async () => {
-    const { code, stderr } = await kubeconfig(() => []);
+    const { code, stderr } = await kubeconfig(() => ['--merge']);
     expect(stderr).toMatch(/cli\/no-certificate[^]*cp1: Error from server \(Forbidden\)/);
     expect(code).toBe(2);
   });
 
+  it('lists the binding of an earlier hlb, whose certificates have no record', async () => {
+    const { code, stdout } = await kubeconfig(() => ['--list']);
+    expect(stdout).toMatch(/^NAME +VALID UNTIL +RIGHTS\nalice +unknown +admin \(cluster-admin/);
+    expect(code).toBe(0);
+  });
+
+  it('fails if it cannot revoke, and rejects a name without a kubeconfig', async () => {
+    const refused = await kubeconfig(() => ['--revoke', 'alice']);
+    expect(refused).toMatchObject({ code: 2, stderr: expect.stringMatching(/cli\/access-remains[^]*Forbidden/) });
+    const unknown = await kubeconfig(() => ['--revoke', 'alic']);
+    expect(unknown).toMatchObject({ code: 5, stderr: expect.stringContaining('found "alic"') });
+  });
+
   it('refuses a port for the tunnel that is taken, before it asks for a certificate', async () => {
-    const { code, stderr } = await kubeconfig((port) => ['--tunnel', String(port)]);
+    const { code, stderr } = await kubeconfig((port) => ['--merge', '--tunnel', String(port)]);
     expect(stderr).toMatch(/cli\/tunnel-port.*EADDRINUSE/);
     expect(code).toBe(5);
   });
@@ -101,7 +127,7 @@ cd ${rig.dir}
 case $* in
   *'config view'*) printf 'https://127.0.0.1:${port} ${tls.cert.toString('base64')}' ;;
   *readyz*) ;;
-  *'get clusterrolebinding hlb:admin:alice'*) sed 's/.*"kind":"Group","name":"\\([^"]*\\).*/\\1/' binding ;;
+  *'get clusterrolebinding hlb:admin:alice'*) cat binding ;;
   *create*) cat >new; if grep -q SigningRequest new; then mv new request; exit 1; fi; [ ! -e binding ] && mv new binding ;;
   *) exit 1 ;;
 esac`;
@@ -129,7 +155,7 @@ esac`;
 
   it('may be the name of its binding, until that is revoked', async () => {
     const { requested, revoke, write } = await cluster();
-    await write('binding', JSON.stringify({ subjects: [{ kind: 'Group', name: 'hlb:admin:alice' }] }));
+    await write('binding', JSON.stringify(earlierBinding));
     expect(await requested()).toBe('hlb:admin:alice');
     revoke();
     expect(await requested()).toMatch(/^hlb:admin:alice:/);

@@ -12,7 +12,7 @@ import { bin, lines, pathWithOnlySsh, type Ran } from '../rig/hlb.ts';
 import type { TestLab } from '../rig/lab.ts';
 
 /** An operator with an empty home, who runs programs behind the words of `prefix`. */
-function operatorOf(lab: TestLab, prefix: readonly string[] = []) {
+export function operatorOf(lab: TestLab, prefix: readonly string[] = []) {
   const home = mkdtempSync(join(tmpdir(), 'hlb-operator-'));
   onTestFinished(() => rmSync(home, { recursive: true, force: true }));
   const options = { cwd: home, env: { PATH: process.env['PATH'], HOME: home } };
@@ -64,7 +64,9 @@ async function expectDirectAccess(lab: TestLab): Promise<void> {
   // kubectl rewrites the file here, and hlb must still know its own entries.
   await kubectl('config set-context --current --namespace=kube-system');
   expect((await hlb('--name', 'alice', '--merge')).code).toBe(0);
-  expect((await kubectl('config get-contexts --no-headers')).stdout).toMatch(/^\* +alice@\S+ .* kube-system\n$/);
+  expect((await kubectl('config get-contexts --no-headers')).stdout).toMatch(
+    /^\* +alice@\S+ .* kube-system\n( +alice@\S+-cp\d .* kube-system\n)+$/,
+  );
 
   const printed = await hlb('--name', 'bob', '--group', 'viewers', '--valid-for', '10m');
   writeFileSync(join(home, 'bob.conf'), printed.stdout);

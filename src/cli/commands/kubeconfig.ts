@@ -7,18 +7,36 @@ import type { System } from '../../system/system.ts';
 export function addKubeconfig(program: Command, system: System, end: End): void {
   const command = program
     .command('kubeconfig')
-    .summary('get a short-lived kubeconfig for this machine')
-    .description('print or save a kubeconfig that works from this machine, with a short-lived certificate for you');
+    .summary('get a short-lived kubeconfig; list and revoke access')
+    .description(
+      'print or save a kubeconfig that works from this machine, with a short-lived certificate; list and revoke access',
+    );
+  const forIssuing = ['name', 'role', 'group', 'validFor', 'server', 'tunnel', 'output', 'merge', 'context'];
   addInputOptions(command)
     .optionsGroup('Certificate:')
-    .addOption(new Option('--name <name>', 'your name in the cluster').default(undefined, 'your name on this machine'))
+    .option('--name <name>', 'the name of the user in the cluster; by default your name on this machine')
     .addOption(
-      new Option('--group <name>', 'a group of the user; may be repeated')
+      new Option('--role <role>', 'admin may do everything; view reads nodes and workloads, but no Secrets')
+        .choices(['admin', 'view'])
+        .default('admin'),
+    )
+    .addOption(
+      new Option('--group <name>', 'instead of a role: a group with your own RBAC rules; cannot be revoked; repeatable')
         .argParser(addGroup)
-        .default(undefined, 'one that the ClusterRoleBinding hlb:admin:NAME makes cluster-admin'),
+        .conflicts('role'),
     )
     .addOption(
       new Option('--valid-for <time>', 'when it expires, from 10m to 365d').argParser(seconds).default(8 * 3600, '8h'),
+    )
+    .optionsGroup('Access:')
+    .addOption(new Option('--list', 'show who has which access until when').conflicts(forIssuing))
+    .addOption(new Option('--json', 'print that list as JSON').implies({ list: true }).conflicts(forIssuing))
+    .addOption(
+      new Option('--revoke <name>', 'end the rights of all kubeconfigs that this name has got so far').conflicts([
+        ...forIssuing,
+        'list',
+        'json',
+      ]),
     )
     .optionsGroup('Server:')
     .addOption(
@@ -47,13 +65,16 @@ export function addKubeconfig(program: Command, system: System, end: End): void 
       [
         '',
         'Exit codes:',
-        '  0 the API accepted the kubeconfig     2 the cluster issued no certificate that works',
-        '  4 the cluster does not answer         5 bad input, or a file that hlb must not replace',
+        '  0 done                          2 no certificate that works, or access remains',
+        '  4 the cluster does not answer   5 bad input, or a file that hlb must not replace',
         '',
         'Examples:',
         '  hlb kubeconfig -i inventory --merge',
         '  hlb kubeconfig -i inventory --merge --tunnel',
         '  hlb kubeconfig -i inventory --name ci --group deployers --valid-for 30m -o ci.kubeconfig',
+        '  hlb kubeconfig -i inventory --name bob --role view --valid-for 30d -o bob.kubeconfig',
+        '  hlb kubeconfig -i inventory --list',
+        '  hlb kubeconfig -i inventory --revoke bob',
       ].join('\n'),
     )
     .action(async (options: KubeconfigOptions) => {
@@ -68,7 +89,7 @@ const reservedGroup = /^(system:(?!monitoring$)|kubeadm:|hlb:)/;
 function addGroup(group: string, before: readonly string[] | undefined): readonly string[] {
   if (group === '' || reservedGroup.test(group))
     throw new InvalidArgumentError(
-      'Expected a group of your own. The rights of system:, kubeadm: and hlb: groups cannot be revoked for one certificate. For admin rights, leave out --group.',
+      'Expected a group of your own. The rights of system:, kubeadm: and hlb: groups cannot be revoked for one certificate. Use --role instead.',
     );
   return [...(before ?? []), group];
 }

@@ -1,4 +1,3 @@
-import { randomBytes } from 'node:crypto';
 import { endpointText } from '../../core/address.ts';
 import { lastLines } from '../../core/last-lines.ts';
 import { err, ok, type Result } from '../../core/result.ts';
@@ -59,8 +58,8 @@ export async function controlPlanesOf(run: RunContext, play: Play): Promise<Resu
   );
 }
 
-const kubectl = `NO_PROXY='*' ${quoteAll(kubectlWords('/etc/kubernetes/admin.conf', []))}`;
-const piped = (object: object): string => `printf %s ${quote(JSON.stringify(object))} | ${kubectl}`;
+export const kubectl = `NO_PROXY='*' ${quoteAll(kubectlWords('/etc/kubernetes/admin.conf', []))}`;
+export const piped = (object: object): string => `printf %s ${quote(JSON.stringify(object))} | ${kubectl}`;
 
 /** Asks all control planes at once, so that a dead one costs no time. */
 export function findContact(controlPlanes: readonly ControlPlane[]): Promise<Result<Contact, readonly string[]>> {
@@ -113,36 +112,11 @@ export async function issueCertificate(
   return printed.ok ? ok(Buffer.from(printed.value, 'base64').toString()) : printed;
 }
 
-/**
- * Returns the group that a binding makes cluster-admin, and creates the binding if it is missing. Each new binding gets a
- * random group, so the certificates of a deleted one never regain their rights.
- */
-export async function adminGroup(contact: ControlPlane, binding: string): Promise<Result<string, string>> {
-  const fresh = adminBinding(binding, `${binding}:${randomBytes(8).toString('hex')}`);
-  const get = `${kubectl} get clusterrolebinding ${quote(binding)}`;
-  const printed = await runOn(contact, [
-    `{ ${piped(fresh)} create --filename=- >/dev/null || ${get} >/dev/null 2>&1; }`,
-    `${get} --output='jsonpath={.subjects[?(@.kind=="Group")].name}'`,
-  ]);
-  if (!printed.ok) return printed;
-  // The group of a binding from an earlier hlb has no random part.
-  const group = printed.value.split(/\s/).find((name) => name === binding || name.startsWith(`${binding}:`));
-  return group === undefined ? err(`${contact.name}: ${binding} binds no group of hlb`) : ok(group);
-}
-
-function adminBinding(name: string, group: string): object {
-  const apiGroup = 'rbac.authorization.k8s.io';
-  return {
-    apiVersion: `${apiGroup}/v1`,
-    kind: 'ClusterRoleBinding',
-    metadata: { name, labels: { 'app.kubernetes.io/managed-by': 'hlb' } },
-    roleRef: { apiGroup, kind: 'ClusterRole', name: 'cluster-admin' },
-    subjects: [{ apiGroup, kind: 'Group', name: group }],
-  };
-}
-
 /** Runs commands until one fails, and returns their output. */
-async function runOn({ name, shell }: ControlPlane, commands: readonly string[]): Promise<Result<string, string>> {
+export async function runOn(
+  { name, shell }: ControlPlane,
+  commands: readonly string[],
+): Promise<Result<string, string>> {
   const step = { script: commands.join(' &&\n'), fatal: false, timeoutMs: 90_000 };
   const session = await shell.session();
   const results = session.ok ? await session.value.run([step], { signal: shell.signal }) : session;

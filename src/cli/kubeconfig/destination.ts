@@ -10,8 +10,10 @@ import {
   clusterId,
   type Config,
   type Context,
+  contextOfHost,
   emptyConfig,
   entriesOf,
+  type Entry,
   parseConfig,
   withContext,
 } from './config-text.ts';
@@ -40,24 +42,27 @@ export function destinationOf(
 export function freeName(
   { path, merged }: Destination,
   names: readonly string[],
-  ca: string,
+  { ca, controlPlanes }: Pick<Context, 'ca' | 'controlPlanes'>,
 ): Result<string, Diagnostic> {
-  const taken = new Map<string, string>();
+  const present: (Entry & { readonly file: string })[] = [];
   for (const file of merged.length === 0 ? [path] : merged) {
     const config = readConfig(file);
     if (!config.ok) return config;
     const entries = entriesOf(config.value);
-    const holdsMore = entries.some((one) => one.writtenFor === undefined || one.name !== entries[0]?.name);
+    const holdsMore = entries.some((one) => one.writtenFor === undefined || one.partOf !== entries[0]?.partOf);
     if (merged.length === 0 && holdsMore) {
       const help = 'Name another file, or add a context to this one: set KUBECONFIG to it, and use --merge';
       return err(problem('cli/kubeconfig-file', `"${file}" has entries that --output would destroy`, help));
     }
-    if (merged.length > 0) for (const one of entries) if (one.writtenFor !== clusterId(ca)) taken.set(one.name, file);
+    if (merged.length > 0) present.push(...entries.map((one) => ({ ...one, file })));
   }
-  const name = names.find((one) => !taken.has(one));
+  const obstacles = names.map((name) => {
+    const written = new Set([name, ...[...controlPlanes.keys()].map((host) => contextOfHost(name, host))]);
+    return present.find((one) => written.has(one.name) && (one.writtenFor !== clusterId(ca) || one.partOf !== name));
+  });
+  const name = names[obstacles.indexOf(undefined)];
   if (name !== undefined) return ok(name);
-  const [wanted = ''] = names;
-  const message = `"${taken.get(wanted)}" has an entry "${wanted}" that hlb did not write for this cluster`;
+  const message = `"${obstacles[0]?.file}" has an entry "${obstacles[0]?.name}" that hlb did not write for this cluster and context`;
   return err(problem('cli/kubeconfig-file', message, 'Choose another name with --context'));
 }
 
@@ -70,7 +75,7 @@ export function saveContext(destination: Destination, context: Context): Diagnos
     mkdirSync(dirname(path), { recursive: true, mode: 0o700 });
     writeFileSync(lock, '', { flag: 'wx' });
     try {
-      const free = freeName(destination, [context.name], context.ca);
+      const free = freeName(destination, [context.name], context);
       if (!free.ok) return free.error;
       const before = merged.length === 0 ? ok(emptyConfig()) : readConfig(path);
       if (!before.ok) return before.error;

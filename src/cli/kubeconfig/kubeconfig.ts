@@ -1,4 +1,5 @@
 import { X509Certificate } from 'node:crypto';
+import { bindingName } from '../../cluster/certificates/access.ts';
 import type { Diagnostic } from '../../core/diagnostic.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
 import { err, ok, type Result } from '../../core/result.ts';
@@ -8,9 +9,12 @@ import { loadInput } from '../input/load.ts';
 import { problem } from '../problem.ts';
 import { withOwnPlay } from '../read-only/own-play.ts';
 import { readOnlyRun } from '../read-only/run.ts';
-import { clusterId, emptyConfig, withContext } from './config-text.ts';
+import { listAccess, listed, revokeAccess, type Setting } from './manage.ts';
+import { accessIn, type Issued, otherBindings } from './access.ts';
+import { bindRole, readAccess, recordCertificate } from './access-store.ts';
+import { rightsText, timeText, untilText } from './access-text.ts';
+import { clusterId, contextOfHost, emptyConfig, withContext } from './config-text.ts';
 import {
-  adminGroup,
   type Contact,
   type ControlPlane,
   controlPlanesOf,
@@ -27,30 +31,22 @@ import {
   type RequestOptions,
   type Server,
   serverChoices,
+  serverOfEach,
   whyRejected,
 } from './server.ts';
 import { newSigningRequest } from './signing-request.ts';
 
-interface Setting {
-  readonly user: string;
-  readonly options: KubeconfigOptions;
-  readonly system: System;
-  /** Writes a line to stderr, since stdout is for the kubeconfig. */
-  readonly say: (line: string) => void;
-  /** Aborted when the command ends, or is asked to. */
-  readonly signal: AbortSignal;
-}
-
 const exitCodeOf: Readonly<Record<string, number>> = {
   'cli/no-api-server': exitCodes.unreachable,
   'cli/no-certificate': exitCodes.failed,
+  'cli/access-remains': exitCodes.failed,
 };
 
 /** Runs `hlb kubeconfig`. The private key is made here, and goes nowhere but into the kubeconfig. */
 export async function kubeconfig(options: KubeconfigOptions, system: System): Promise<number> {
   const input = withOwnPlay(await loadInput([], options, system), 'hlb kubeconfig', controlPlanesPlay);
-  const user = options.name ?? userName();
-  const diagnostics = nameProblems(user);
+  const user = options.revoke ?? options.name ?? userName();
+  const diagnostics = options.list === true || options.revoke !== undefined ? [] : nameProblems(user);
   const say = (line: string): void => system.err.write(input.redactor.text(`${line}\n`));
   const setting = { input, diagnostics, options: { ...options, forks: 1 }, system };
   return readOnlyRun(setting, async ({ run, signal, refuse }) => {
@@ -60,7 +56,7 @@ export async function kubeconfig(options: KubeconfigOptions, system: System): Pr
     if (!controlPlanes.ok) return refuse([problem('cli/nothing-to-ask', controlPlanes.error)]);
     const ended = new AbortController();
     const own = { user, options, system, say, signal: AbortSignal.any([signal, ended.signal]) };
-    const failure = await provide(controlPlanes.value, own).finally(() => ended.abort());
+    const failure = await act(controlPlanes.value, own).finally(() => ended.abort());
     if (failure === undefined || signal.aborted) return exitCodes.ok;
     const badInput = refuse([failure]);
     return exitCodeOf[failure.code] ?? badInput;
@@ -76,39 +72,56 @@ function nameProblems(user: string): readonly Diagnostic[] {
   return user === 'kube-apiserver-kubelet-client' ? refusal('a name other than that of the API server') : [];
 }
 
-/** Checks the file and the server first, so that the cluster signs nothing in vain. Returns why it failed. */
-async function provide(controlPlanes: readonly ControlPlane[], setting: Setting): Promise<Diagnostic | undefined> {
-  const { user, options, system, say, signal } = setting;
+/** Returns why it failed. */
+async function act(controlPlanes: readonly ControlPlane[], setting: Setting): Promise<Diagnostic | undefined> {
   const contact = await findContact(controlPlanes);
   if (!contact.ok) {
     const help = 'hlb needs root on a control plane, to use its admin.conf. "hlb status" shows the cluster';
     return problem('cli/no-api-server', listed('kubectl reaches the API on no control plane', contact.error), help);
   }
-  const { ca, clusterName } = contact.value;
+  if (setting.options.list === true) return listAccess(contact.value, setting);
+  return (setting.options.revoke === undefined ? provide : revokeAccess)(contact.value, controlPlanes, setting);
+}
+
+/** Checks the server and the file first, so that the cluster signs nothing in vain. */
+async function provide(
+  contact: Contact,
+  controlPlanes: readonly ControlPlane[],
+  setting: Setting,
+): Promise<Diagnostic | undefined> {
+  const { user, options, system, say, signal } = setting;
+  const { ca, clusterName } = contact;
+  const requests = { ca, timeoutMs: options.timeout * 1000, signal };
+  const server = await chooseServer(contact, controlPlanes, requests, setting);
+  if (!server.ok) return server.error;
+  const cluster = { ca, server: server.value, controlPlanes: serverOfEach(server.value, controlPlanes) };
   const destination = destinationOf(options, system);
   const usual = options.context ?? `${user}@${clusterName}`;
   const names = options.context === undefined ? [usual, `${usual}-${clusterId(ca).slice(0, 6)}`] : [usual];
-  const name = destination === undefined ? ok(usual) : freeName(destination, names, ca);
+  const name = destination === undefined ? ok(usual) : freeName(destination, names, cluster);
   if (!name.ok) return name.error;
-  const requests = { ca, timeoutMs: options.timeout * 1000, signal };
-  const server = await chooseServer(contact.value, controlPlanes, requests, setting);
-  if (!server.ok) return server.error;
-  const groups = await groupsOf(contact.value, setting);
+  const groups = await groupsOf(contact, setting);
   if (!groups.ok) return groups.error;
-  const credentials = await newCredentials(contact.value, server.value, requests, { ...setting, groups: groups.value });
+  const credentials = await newCredentials(contact, server.value, requests, { ...setting, groups: groups.value });
   if (!credentials.ok) return credentials.error;
+  const expires = new Date(new X509Certificate(credentials.value.cert).validTo);
+  const report = await recorded(contact, { user, groups: groups.value, expires: expires.toISOString() }, setting);
+  if (!report.ok) return report.error;
 
-  const context = { name: name.value, ca, server: server.value, credentials: credentials.value };
+  const context = { ...cluster, name: name.value, credentials: credentials.value };
   if (destination === undefined) system.out.write(withContext(emptyConfig(), context));
   else {
     const failure = saveContext(destination, context);
     if (failure !== undefined) return failure;
     say(`Wrote ${destination.path}; its current context is "${context.name}".`);
   }
-  const expires = new Date(new X509Certificate(credentials.value.cert).validTo);
-  const until = `${expires.toISOString().slice(0, 16).replace('T', ' ')} UTC`;
-  say(`${server.value.url} accepts "${user}" of ${groups.value.join(', ')} until ${until}.`);
-  if (options.group === undefined) say(`To revoke it, run: kubectl delete clusterrolebinding ${bindingOf(user)}`);
+  say(`${server.value.url} accepts "${user}" until ${timeText(expires.toISOString())}.`);
+  const others = [...context.controlPlanes].filter(([, { url }]) => url !== server.value.url);
+  if (others.length > 0) {
+    const contexts = others.map(([host]) => contextOfHost(context.name, host)).join(', ');
+    say(`That is one control plane. While it is down, use another context: ${contexts}`);
+  }
+  for (const line of report.value) say(line);
   if (options.tunnel === undefined) return undefined;
   say('The tunnel is open until then, or until Ctrl-C. Use kubectl in another terminal.');
   // A timer counts no time in which a laptop sleeps, and cannot wait for months.
@@ -167,17 +180,39 @@ async function newCredentials(
   return err(problem('cli/no-certificate', `${server.url} does not accept the new certificate: ${why}`, help));
 }
 
-/** A certificate cannot be revoked, but a binding can. With a binding for each person, that affects nobody else. */
-const bindingOf = (user: string): string => `hlb:admin:${user}`;
-
 async function groupsOf(contact: Contact, { user, options }: Setting): Promise<Result<readonly string[], Diagnostic>> {
   if (options.group !== undefined) return ok(options.group);
-  const group = await adminGroup(contact, bindingOf(user));
+  const group = await bindRole(contact, options.role, user);
   if (group.ok) return ok([group.value]);
-  const help = `Inspect it with "kubectl get clusterrolebinding ${bindingOf(user)}". If you delete it, hlb creates a new one`;
-  return err(problem('cli/no-certificate', listed(`Cannot make "${user}" an admin`, [group.error]), help));
+  const help = `Inspect it with "kubectl get clusterrolebinding ${bindingName(options.role, user)}". If you delete it, hlb creates a new one`;
+  return err(
+    problem('cli/no-certificate', listed(`Cannot give "${user}" the role ${options.role}`, [group.error]), help),
+  );
 }
 
-function listed(title: string, reasons: readonly string[]): string {
-  return [`${title}:`, ...reasons].join('\n  ');
+/** Records a certificate before anybody gets it, so that the list lacks none. Returns the lines that say what it may do. */
+async function recorded(
+  contact: Contact,
+  issued: Omit<Issued, 'cas'>,
+  { user, options, system }: Setting,
+): Promise<Result<readonly string[], Diagnostic>> {
+  const failure = (why: string) =>
+    err(problem('cli/no-certificate', listed('Cannot record the new certificate', [why]), 'Run the command again'));
+  const state = await readAccess(contact, system.clock.now());
+  if (!state.ok) return failure(state.error);
+  const written = await recordCertificate(contact, state.value, issued);
+  if (!written.ok) return failure(written.error);
+  const role = options.group === undefined ? options.role : null;
+  const stronger = accessIn(state.value).filter(
+    (one) => one.name === user && one.role === 'admin' && role !== 'admin' && !one.expired,
+  );
+  return ok([
+    `Its rights: ${rightsText({ role, groups: issued.groups, other_bindings: otherBindings(issued, state.value.bindings) })}`,
+    role === null
+      ? 'hlb cannot revoke it, because its rights come from your own bindings.'
+      : `To revoke it, run: hlb kubeconfig --revoke ${user}`,
+    ...stronger.map(
+      (one) => `warning: an earlier kubeconfig of "${user}" keeps the role admin (valid until: ${untilText(one)})`,
+    ),
+  ]);
 }

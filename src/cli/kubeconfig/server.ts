@@ -7,7 +7,7 @@ import { err, messageOf, ok, type Result } from '../../core/result.ts';
 import type { Shell } from '../../engine/connection/shell.ts';
 import { ofThisCluster } from '../../cluster/model/certificate.ts';
 import { isLocalhost } from '../../project/inventory/address.ts';
-import { firstOk } from './control-planes.ts';
+import { type ControlPlane, firstOk } from './control-planes.ts';
 
 /** The API as this machine reaches it. */
 export interface Server {
@@ -38,6 +38,24 @@ export function serverChoices(
 ): readonly (readonly string[])[] {
   const shared = [...new Set([endpoint, vip ?? endpoint])].filter((url) => !isLocalhost(hostOf(new URL(url))));
   return [...shared.map((url) => [url]), apiServers.filter((url) => !shared.includes(url))];
+}
+
+/**
+ * Returns the server of every control plane if the chosen server is one of several, and otherwise none. Each has the kind of
+ * address at which this machine has reached the chosen one. They are not asked, since one that is down now may be needed later.
+ */
+export function serverOfEach(
+  chosen: Server,
+  controlPlanes: readonly Pick<ControlPlane, 'name' | 'servers'>[],
+): ReadonlyMap<string, Server> {
+  const kind = controlPlanes.map(({ servers }) => servers.indexOf(chosen.url)).find((index) => index !== -1);
+  if (kind === undefined || controlPlanes.length === 1) return new Map();
+  return new Map(
+    controlPlanes.map(({ name, servers: [ofNodes = '', ofSsh] }) => [
+      name,
+      kind === 0 || ofSsh === undefined ? { url: ofNodes } : { url: ofSsh, tlsName: ofThisCluster.serverName },
+    ]),
+  );
 }
 
 /** Asks all URLs at once. Returns a ready API server of this cluster, from the first list that has one. */

@@ -15,7 +15,7 @@ const ofTheBuilt = ['module-invalid', 'module-taken', 'module-unreadable'];
 /** These codes need a killed or an active run, see test/cli/interrupted.test.ts. */
 const ofInterrupted = ['journal-damaged', 'resume-changed', 'resume-uncertain', 'run-goes-on'];
 /** These codes need a control plane, see test/cli/kubeconfig.test.ts and test/unit/cli/kubeconfig. */
-const ofKubeconfig = ['kubeconfig-file', 'no-api-server', 'no-certificate', 'tunnel-port', 'user-name'];
+const ofKubeconfig = ['access-remains', 'kubeconfig-file', 'no-api-server', 'no-certificate', 'tunnel-port', 'user-name'];
 /** These codes have their cases in test/cli/text-files.test.ts. */
 const ofTextFiles = ['misnamed-file', 'not-utf8'];
 

@@ -23,7 +23,13 @@ const context: Context = {
   ca,
   server: { url: 'https://192.0.2.11:6443' },
   credentials: { cert: 'certificate', key: 'key' },
+  controlPlanes: new Map(),
 };
+
+const withHosts = (...hosts: readonly string[]): Context => ({
+  ...context,
+  controlPlanes: new Map(hosts.map((host) => [host, { url: `https://${host}:6443` }])),
+});
 
 const foreign = `# Mine.
 apiVersion: v1
@@ -100,8 +106,8 @@ describe('--merge', () => {
   it('takes the next name if another cluster has the first', () => {
     const { merge } = setup();
     saveContext(merge, context);
-    expect(freeName(merge, [context.name, 'next'], ca)).toEqual({ ok: true, value: context.name });
-    expect(freeName(merge, [context.name, 'next'], otherCa)).toEqual({ ok: true, value: 'next' });
+    expect(freeName(merge, [context.name, 'next'], context)).toEqual({ ok: true, value: context.name });
+    expect(freeName(merge, [context.name, 'next'], { ...context, ca: otherCa })).toEqual({ ok: true, value: 'next' });
   });
 
   it('neither replaces an entry that it did not write, nor hides one of a later file', () => {
@@ -146,7 +152,44 @@ describe('--output', () => {
     const { read, output } = setup(foreign);
     expect(saveContext(output, context)?.help).toContain('--merge');
     expect(read()).toBe(foreign);
-    expect(freeName({ path: '/dev/null', merged: [] }, ['a'], ca).ok).toBe(false);
+    expect(freeName({ path: '/dev/null', merged: [] }, ['a'], context).ok).toBe(false);
+  });
+});
+
+describe('the contexts of the control planes', () => {
+  it('share the user and the namespace, and follow the inventory', () => {
+    const { path, read, merge } = setup(foreign);
+    saveContext(merge, withHosts('cp1', 'cp2'));
+    writeFileSync(path, read().replace('  context:\n', '$&    namespace: shop\n'));
+    expect(saveContext(merge, withHosts('cp2', 'cp3'))).toBeUndefined();
+    const [main, cp2, cp3] = ['', '-cp2', '-cp3'].map((end) => `${context.name}${end}`);
+    expect(parse(read())).toMatchObject({
+      'current-context': main,
+      clusters: [
+        { name: 'work' },
+        { name: main },
+        { name: cp2 },
+        { name: cp3, cluster: { server: 'https://cp3:6443' } },
+      ],
+      users: [{ name: 'work' }, { name: main }],
+      contexts: [
+        { name: 'work' },
+        ...[main, cp2, cp3].map((name) => ({ name, context: { cluster: name, user: main, namespace: 'shop' } })),
+      ],
+    });
+  });
+
+  it('are replaced by --output', () => {
+    const { read, output } = setup();
+    saveContext(output, withHosts('cp1', 'cp2'));
+    expect(saveContext(output, { ...context, name: 'new' })).toBeUndefined();
+    expect(parse(read()).contexts).toMatchObject([{ name: 'new' }]);
+  });
+
+  it('replace no other context of that name', () => {
+    const { merge } = setup();
+    saveContext(merge, { ...context, name: `${context.name}-cp2` });
+    expect(saveContext(merge, withHosts('cp1', 'cp2'))?.message).toContain(`has an entry "${context.name}-cp2"`);
   });
 });
 

@@ -4,7 +4,13 @@ import { connect, createServer as createTcpServer, type Server } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { z } from 'zod';
-import { findServer, openTunnel, serverChoices, whyRejected } from '../../../../src/cli/kubeconfig/server.ts';
+import {
+  findServer,
+  openTunnel,
+  serverChoices,
+  serverOfEach,
+  whyRejected,
+} from '../../../../src/cli/kubeconfig/server.ts';
 import { createTransport } from '../../../../src/host/transport/transport.ts';
 import { selfSigned } from '../../../rig/certificate.ts';
 import { realClock } from '../../../rig/clock.ts';
@@ -111,5 +117,28 @@ describe('a tunnel', () => {
     const tunnel = await openTunnel({ ...spec, endpoint: await urlOf(api) });
     const client = connect(Number(tunnel.ok && new URL(tunnel.value).port), '127.0.0.1');
     await once(api, 'hung up', { signal: AbortSignal.timeout(10_000) });
+  });
+});
+
+describe('the server of each control plane', () => {
+  const controlPlanes = [
+    { name: 'cp1', servers: ['https://10.0.0.1:6443', 'https://192.0.2.1:6443'] },
+    { name: 'cp2', servers: ['https://10.0.0.2:6443', 'https://192.0.2.2:6443'] },
+    { name: 'cp3', servers: ['https://10.0.0.3:6443'] },
+  ];
+
+  it('has the kind of address that has answered', () => {
+    expect(serverOfEach({ url: 'https://10.0.0.1:6443' }, controlPlanes).get('cp2')).toEqual({
+      url: 'https://10.0.0.2:6443',
+    });
+    expect(Object.fromEntries(serverOfEach({ url: 'https://192.0.2.1:6443' }, controlPlanes))).toMatchObject({
+      cp2: { url: 'https://192.0.2.2:6443', tlsName: 'kubernetes' },
+      cp3: { url: 'https://10.0.0.3:6443' },
+    });
+  });
+
+  it('is not needed with a shared endpoint, or with one control plane', () => {
+    expect(serverOfEach({ url: 'https://api.example.org:6443' }, controlPlanes).size).toBe(0);
+    expect(serverOfEach({ url: 'https://10.0.0.1:6443' }, controlPlanes.slice(0, 1)).size).toBe(0);
   });
 });
