@@ -31,6 +31,8 @@ export interface PlayExtras {
   readonly ownView?: View;
   /** Returns the operator's command line with changes; `hides` returns whether a text has a known secret. */
   readonly command?: (hides: (text: string) => boolean) => CommandText;
+  /** The lines of a plan that the operator has seen before the run. The history and the reports keep them. */
+  readonly plan?: readonly string[];
   /** The operator's options, for the commands of remedies. */
   readonly given?: string;
   /** Runs after a successful run, before its last line. It may return the command that this line advises. */
