@@ -1,4 +1,6 @@
 import { spawnSync } from 'node:child_process';
+import { statSync } from 'node:fs';
+import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { apiServer, balancer, servedHash } from '../rig/answering.ts';
 import { lines, setupHlb } from '../rig/hlb.ts';
@@ -83,6 +85,36 @@ describe('hlb status', () => {
       unreachable: [],
     });
     expect(code).toBe(3);
+  });
+
+  it('gives metrics for Prometheus, and succeeds although the API is down', async () => {
+    const off = 'w2 ansible_connection=ssh ansible_host=127.0.0.1 ansible_port=1';
+    const hosts = `${inventory((await balancer('cp1=1 old=0')).port, off)}cluster_name=prod\nsnapshots=saved\n`;
+    const { hlb, write, read, dir } = await setupHlb({ hosts });
+    const { code, stdout } = await hlb(['status', '-i', 'hosts', '--prometheus']);
+    expect(stdout.split('\n')).toEqual(
+      expect.arrayContaining([
+        '# TYPE hlb_cluster_healthy gauge',
+        'hlb_cluster_healthy{cluster="prod"} 0',
+        'hlb_api_margin{cluster="prod"} 0',
+        'hlb_etcd_has_quorum{cluster="prod"} 0',
+        'hlb_host_up{cluster="prod",host="w1"} 1',
+        'hlb_host_up{cluster="prod",host="w2"} 0',
+        'hlb_balancer_backend_up{cluster="prod",host="w1",server="old"} 0',
+        'hlb_backup_age_seconds{cluster="prod",source="controller"} +Inf',
+      ]),
+    );
+    expect(code).toBe(0);
+
+    const yesterday = new Date(Date.now() - 86_400_000).toISOString().replaceAll(/[-:]|\.\d+/g, '');
+    await write(`saved/prod-${yesterday}.tar.gz.age`, '');
+    expect(await hlb(['status', '-i', 'hosts', '--prometheus', 'hlb.prom'])).toMatchObject({ code: 0, stdout: '' });
+    expect(await read('hlb.prom')).toMatch(/^hlb_backup_age_seconds\{.*"controller"\} 86\d{3}$/m);
+    expect(statSync(join(dir, 'hlb.prom')).mode & 0o777).toBe(0o644);
+    expect(await hlb(['status', '-i', 'hosts', '--prometheus', 'missing/hlb.prom'])).toMatchObject({
+      code: 5,
+      stderr: expect.stringContaining('Cannot write "missing/hlb.prom"'),
+    });
   });
 
   it('has a row with the reason for a host that cannot be asked', async () => {

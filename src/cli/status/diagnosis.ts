@@ -41,7 +41,7 @@ const validMs = 30_000;
 export function createDiagnosing(
   run: RunContext,
   play: Play | undefined,
-  { watch }: StatusOptions,
+  { watch }: Pick<StatusOptions, 'watch'>,
   failedRepairs: FailedRepairs,
 ): () => Promise<Diagnosis> {
   const { clock } = run.options;

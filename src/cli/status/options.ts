@@ -10,4 +10,6 @@ export interface StatusOptions extends InputOptions, OutputOptions, ReachOptions
   readonly backends?: true;
   readonly balancersOnly?: true;
   readonly json?: true;
+  /** The file that gets the metrics; true for stdout. */
+  readonly prometheus?: string | true;
 }

@@ -1,12 +1,16 @@
 import type { DiagnosedStatus } from '../../cluster/guards/availability/diagnosed-status.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
-import { painter } from '../../core/paint.ts';
+import { type Page, painter } from '../../core/paint.ts';
 import { forTerminal } from '../../core/printable.ts';
 import type { Redactor } from '../../core/redact.ts';
+import { replaceFile } from '../../language/vault/replace-file.ts';
 import type { Output, System } from '../../system/system.ts';
+import { refuse } from '../diagnostics.ts';
 import { dueJson, dueText, warningText } from '../due/text.ts';
+import { unwritable } from '../write-files.ts';
 import { statusJson } from './json.ts';
 import type { StatusOptions } from './options.ts';
+import { prometheusText } from './prometheus.ts';
 import { addonLines, backupLine, keptLine, statusText, upkeepLines } from './text.ts';
 
 const csi = '\u001b[';
@@ -47,8 +51,26 @@ export async function show(observe: () => Promise<DiagnosedStatus>, showing: Sho
   if (options.watch === true) return watch(observe, showing);
   const status = await observe();
   if (signal.aborted) return exitCodes.interrupted;
+  if (options.prometheus !== undefined) return writeMetrics(status, options.prometheus, showing);
   system.out.write(`${linesOf(status, showing).join('\n')}\n`);
   return { ok: exitCodes.ok, violated: exitCodes.refused, unknown: exitCodes.unreachable }[status.verdict];
+}
+
+/** Succeeds for a broken cluster too, since a script that stops at a failure would keep the metrics of the healthy one. */
+function writeMetrics(status: DiagnosedStatus, file: string | true, { options, system, redactor }: Showing): number {
+  const text = prometheusText(status, system.clock.now(), redactor.text);
+  if (file === true || file === '-') {
+    system.out.write(text);
+    return exitCodes.ok;
+  }
+  try {
+    // node_exporter runs as another user.
+    replaceFile(file, text, 0o644);
+    return exitCodes.ok;
+  } catch (error) {
+    const help = 'Name a file in a folder that you can write to, such as that of the textfile collector';
+    return refuse([unwritable(file, error, help)], system, options);
+  }
 }
 
 /**
@@ -82,34 +104,58 @@ async function watch(observe: () => Promise<DiagnosedStatus>, showing: Showing):
 }
 
 function linesOf(status: DiagnosedStatus, { options, given, system, redactor }: Showing): readonly string[] {
-  const { broken, backups, overview, addons = [] } = status;
-  const kept = [...(status.kept ?? [])].toSorted(([one], [other]) => one.localeCompare(other));
-  const [newest] = [...backups]
-    .flatMap(([host, last]) => (last === undefined ? [] : [{ host, ...last }]))
-    .toSorted((one, other) => one.age_seconds - other.age_seconds);
   const color = options.color && system.out.color;
-  const paint = painter(color, { ...system.out, redact: redactor.text });
+  const page = { ...system.out, redact: redactor.text };
   const lines =
     options.json === true
-      ? [
-          JSON.stringify({
-            ...statusJson(status, system.clock.now()),
-            ...(backups.size > 0 && { backup: newest ?? null }),
-            ...(kept.length > 0 && { previous_etcd_data: Object.fromEntries(kept) }),
-            ...(overview && { cluster: { ...overview, notices: overview.notices.map((one) => dueJson(one, given)) } }),
-            ...(addons.length > 0 && { addons }),
-            broken: broken.map((one) => dueJson(one, given)),
-          }),
-        ]
-      : [
-          ...statusText(status, color, options.backends ? undefined : overview),
-          ...(overview === undefined ? [] : upkeepLines(overview, backups.size > 0)),
-          ...(backups.size === 0 ? [] : [backupLine(newest, paint)]),
-          ...kept.map(([host, folders]) => keptLine(host, folders)),
-          ...addonLines(addons, paint),
-          ...(broken.length === 0
-            ? warningText(overview?.notices ?? [], given, paint)
-            : ['', ...dueText(broken, given, paint)]),
-        ];
+      ? [JSON.stringify(diagnosedJson(status, given, system.clock.now()))]
+      : diagnosedText(status, given, { color, page, backends: options.backends === true });
   return lines.map((line) => forTerminal(redactor.text(line), color));
+}
+
+const keptOf = ({ kept }: DiagnosedStatus) => [...(kept ?? [])].toSorted(([one], [other]) => one.localeCompare(other));
+
+const newestOf = ({ backups }: DiagnosedStatus) =>
+  [...backups]
+    .flatMap(([host, last]) => (last === undefined ? [] : [{ host, ...last }]))
+    .toSorted((one, other) => one.age_seconds - other.age_seconds)[0];
+
+/** Returns what `hlb status --json` prints. */
+export function diagnosedJson(status: DiagnosedStatus, given: string, now: number): object {
+  const { broken, backups, overview, addons = [] } = status;
+  const kept = keptOf(status);
+  return {
+    ...statusJson(status, now),
+    ...(backups.size > 0 && { backup: newestOf(status) ?? null }),
+    ...(kept.length > 0 && { previous_etcd_data: Object.fromEntries(kept) }),
+    ...(overview && { cluster: { ...overview, notices: overview.notices.map((one) => dueJson(one, given)) } }),
+    ...(addons.length > 0 && { addons }),
+    broken: broken.map((one) => dueJson(one, given)),
+  };
+}
+
+interface Look {
+  readonly color: boolean;
+  readonly page?: Page;
+  readonly backends?: boolean;
+}
+
+/** Returns what `hlb status` prints. */
+export function diagnosedText(
+  status: DiagnosedStatus,
+  given: string,
+  { color, page, backends }: Look,
+): readonly string[] {
+  const { broken, backups, overview, addons = [] } = status;
+  const paint = painter(color, page);
+  return [
+    ...statusText(status, color, backends ? undefined : overview),
+    ...(overview === undefined ? [] : upkeepLines(overview, backups.size > 0)),
+    ...(backups.size === 0 ? [] : [backupLine(newestOf(status), paint)]),
+    ...keptOf(status).map(([host, folders]) => keptLine(host, folders)),
+    ...addonLines(addons, paint),
+    ...(broken.length === 0
+      ? warningText(overview?.notices ?? [], given, paint)
+      : ['', ...dueText(broken, given, paint)]),
+  ];
 }

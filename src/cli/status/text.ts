@@ -42,7 +42,16 @@ export function statusText(status: ClusterStatus, color: boolean, overview?: Ove
   ];
 }
 
-function overviewTable({ name, version, nodes }: Overview, status: ClusterStatus, paint: Paint): readonly string[] {
+const versionCell = (version: string | null): string => printableLine(version ?? '-').slice(0, 30);
+
+function apiServerCell({ api_server: server }: Overview['nodes'][number]): string {
+  if (server === null) return '-';
+  return versionCell(server.version) + (server.emulated === null ? '' : ` (emulates ${versionCell(server.emulated)})`);
+}
+
+function overviewTable(overview: Overview, status: ClusterStatus, paint: Paint): readonly string[] {
+  const { name, version, nodes, reversible_upgrade: upgrade } = overview;
+  const hasTwoVersions = nodes.some((node) => node.api_server !== null && apiServerCell(node) !== node.version);
   const balancers = new Map(status.nodes.map((one) => [one.node, one]));
   const rows = nodes.map((node) => {
     const { backends = [], problem } = balancers.get(node.name) ?? {};
@@ -53,16 +62,18 @@ function overviewTable({ name, version, nodes }: Overview, status: ClusterStatus
     return [
       node.name,
       node.role,
-      printableLine(node.version ?? '-').slice(0, 30),
+      versionCell(node.version),
+      ...(hasTwoVersions ? [apiServerCell(node)] : []),
       paint(node.status === 'Ready' ? 'green' : 'yellow', node.status),
       [live, down, problem ?? []].flat().join(', '),
     ];
   });
   const title = `Cluster "${name}"${version === null ? '' : `, Kubernetes ${version}`}`;
+  const versions = hasTwoVersions ? ['kubelet', 'API server'] : ['version'];
   return [
-    paint('bold', title),
+    paint('bold', upgrade === null ? title : `${title}, in a reversible upgrade to ${versionCell(upgrade.to)}`),
     '',
-    ...tableLines([['node', 'role', 'version', 'status', 'API backends'], ...rows]),
+    ...tableLines([['node', 'role', ...versions, 'status', 'API backends'], ...rows]),
     '',
   ];
 }

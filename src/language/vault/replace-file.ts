@@ -17,9 +17,9 @@ import {
 import { basename, dirname, join } from 'node:path';
 import { tried } from '../../core/result.ts';
 
-/** Replaces a file atomically and keeps its mode, owner and symbolic links. A new file is readable only by its owner. */
-export function replaceFile(path: string, content: Uint8Array | string): void {
-  const file = stageFile(path, content, { wipes: false });
+/** Replaces a file atomically and keeps its mode, owner and symbolic links. By default, only its owner can read a new file. */
+export function replaceFile(path: string, content: Uint8Array | string, newMode?: number): void {
+  const file = stageFile(path, content, { wipes: false, newMode });
   try {
     file.commit();
   } finally {
@@ -41,7 +41,7 @@ export interface StagedFile {
 export function stageFile(
   path: string,
   content: Uint8Array | string,
-  { wipes }: { readonly wipes: boolean },
+  { wipes, newMode }: { readonly wipes: boolean; readonly newMode?: number | undefined },
 ): StagedFile {
   const before = statSync(path, { throwIfNoEntry: false });
   // A pipe or a device, such as /dev/null, must stay what it is.
@@ -55,6 +55,7 @@ export function stageFile(
   };
   try {
     writeNew(temporary, content, before);
+    if (before === undefined && newMode !== undefined) chmodSync(temporary, newMode);
   } catch (error) {
     discard();
     throw error;
