@@ -1,3 +1,4 @@
+import { credentialSpans } from './redact-forms.ts';
 import { confidentialFields } from './redact-kubernetes.ts';
 import { createMatcher, type Span } from './redact-matcher.ts';
 import { needlesOf } from './redact-needles.ts';
@@ -17,6 +18,8 @@ export interface Redactor {
   readonly register: (secret: string) => void;
   /** Replaces registered secrets and the passwords in URLs, which need no registration. */
   readonly text: (text: string) => string;
+  /** Also replaces whatever has the form of a secret. For the logs of other programs, in a file that others will read. */
+  readonly strictText: (text: string) => string;
   /** Reports whether `text` would replace anything. */
   readonly finds: (text: string) => boolean;
   /** Replaces secrets in strings and keys at any depth, numbers that equal a secret, and the `confidentialFields`. */
@@ -63,6 +66,7 @@ export function createRedactor(): Redactor {
   return {
     register,
     text,
+    strictText: (whole) => replace(whole, merged([...spansIn(whole), ...credentialSpans(whole)]), () => placeholder),
     finds: (whole) => text(whole) !== whole,
     json: (value) => (secrets.size === 0 && !hasUnregistered(value) ? value : json(value)),
     cover: (whole) => replace(whole, spansIn(whole), ({ start, end }) => '*'.repeat(end - start)),

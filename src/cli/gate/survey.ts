@@ -16,7 +16,7 @@ import clusterInfo from '../../cluster/survey/steps/cluster_info.ts';
 import { endQuery } from '../../cluster/membership/steps/kubeadm_attempt.ts';
 import nodeInfo from '../../cluster/survey/steps/node_info.ts';
 import type { Play } from '../../project/playbook/tree.ts';
-import { ask, isUnreachable, questionsOf } from '../read-only/ask.ts';
+import { ask, askWithin, isUnreachable, questionsOf } from '../read-only/ask.ts';
 import { type DescribedHost, describedHosts } from '../read-only/described-hosts.ts';
 import { projectStateOf } from './project-state.ts';
 
@@ -69,7 +69,7 @@ async function withLog({ log, ...finding }: Finding, shell: Shell | undefined): 
 }
 
 /** A host that hangs, or never stops answering, must not hold up the survey of the others. */
-const deadlineSeconds = 120;
+const limits = { seconds: 120, answerLimit: 16 };
 
 async function stateOf({ cluster, node, shell }: DescribedHost, timeout: number): Promise<AskedHost['state']> {
   if (node.skipped && !node.is_control_plane) return { unreachable: true, msg: 'it is skipped' };
@@ -86,13 +86,7 @@ async function stateOf({ cluster, node, shell }: DescribedHost, timeout: number)
     };
   }
   const given = { cluster, node, timeout, gather: ['certificates', 'versions', 'health'] };
-  const late = new AbortController();
-  const seconds = deadlineSeconds * shell.timeoutFactor;
-  const cancel = shell.clock.startTimer(seconds * 1000, () => late.abort(new Error('Deadline')));
-  const limited = { ...shell, answerLimit: 16, signal: AbortSignal.any([shell.signal, late.signal]) };
-  const answer = await ask(limited, questionsOf(nodeInfo, given, node.name, shell.clock.now() / 1000));
-  cancel();
-  if (late.signal.aborted) return { unreachable: true, msg: `no answer within ${seconds} s`, logged_in: true };
+  const answer = await askWithin(shell, limits, questionsOf(nodeInfo, given, node.name, shell.clock.now() / 1000));
   const state = answer.ok ? NodeState.safeParse(answer.value).data : undefined;
   return (
     state ?? { unreachable: true, msg: answer.ok ? 'its answers are not valid' : answer.error.message, logged_in: true }

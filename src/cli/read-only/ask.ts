@@ -29,6 +29,20 @@ export async function ask<T>(shell: Shell, { observe, read }: Questions<T>): Pro
   return problem === undefined ? ok(read(seenIn(facts))) : err(problem);
 }
 
+/** Asks a host that may hang, or never stop answering. `answerLimit` is in MiB. */
+export async function askWithin<T>(
+  shell: Shell,
+  limits: { readonly seconds: number; readonly answerLimit: number },
+  questions: Questions<T>,
+): Promise<Result<T, NoAnswer>> {
+  const late = new AbortController();
+  const seconds = limits.seconds * shell.timeoutFactor;
+  const cancel = shell.clock.startTimer(seconds * 1000, () => late.abort(new Error('Deadline')));
+  const signal = AbortSignal.any([shell.signal, late.signal]);
+  const answer = await ask({ ...shell, answerLimit: limits.answerLimit, signal }, questions).finally(cancel);
+  return late.signal.aborted ? err({ message: `no answer within ${seconds} s` }) : answer;
+}
+
 function noInputs(): never {
   throw new Error('A module that only reads a host has asked for a file of the controller');
 }

@@ -1,6 +1,4 @@
-import { gzipSync } from 'node:zlib';
-import { Header } from 'tar/header';
-import { Pax } from 'tar/pax';
+import { tarGz } from '../../../core/tar.ts';
 import { command } from '../../../host/ask.ts';
 import type { Change } from '../../../host/change.ts';
 import { quote, quoteAll } from '../../../host/quote.ts';
@@ -11,7 +9,7 @@ import { downloadOnNode } from '../../model/offline-paths.ts';
 import { numbersIn } from '../../model/versions.ts';
 import { helmAccess, privateFolder, programPath } from '../../objects/kube-access.ts';
 import { type AddonCluster, type Chart, pullWords } from '../addon.ts';
-import type { SourceFile, SourceFiles } from '../files.ts';
+import type { SourceFiles } from '../files.ts';
 import { type Ask, fail } from '../inquiry.ts';
 
 // The helm of a control plane, and the scripts that give it a chart.
@@ -90,14 +88,6 @@ export function askHelm(ask: Ask, cluster: HelmCluster): () => Helm {
 const access = helmAccess({ kubeconfig: adminKubeconfig });
 export const adminAccess = { ...access, env: { ...access.env, KUBERC: 'off' } };
 
-function tarEntry({ relative: path, bytes }: SourceFile): readonly Uint8Array[] {
-  const block = Buffer.alloc(512);
-  const needsPax = new Header({ path, type: 'File', mode: 0o600, size: bytes.length, mtime: new Date(0) }).encode(
-    block,
-  );
-  return [...(needsPax ? [new Pax({ path }).encode()] : []), block, bytes, Buffer.alloc(-bytes.length & 511)];
-}
-
 /** A script that leaves the paths of the charts in `$chart` and `$crds`, and its standard input. */
 export interface ChartInput {
   readonly script: string;
@@ -126,7 +116,6 @@ export function chartInput(chart: Chart, given: readonly SourceFiles[]): ChartIn
   const mismatch = quote(`Error: the SHA-256 of the chart is not ${chart.sha256}, but`);
   const verify = `sum=$(sha256sum <"$chart" | cut -c1-64); [ "$sum" = ${chart.sha256} ] || { echo ${mismatch} "$sum" >&2; exit 1; }`;
   const values = { relative: 'values.json', bytes: Buffer.from(JSON.stringify(chart.values)) };
-  const entries = [values, ...charts.flatMap(({ files }) => files)].flatMap(tarEntry);
   return {
     script: [
       privateFolder,
@@ -134,6 +123,6 @@ export function chartInput(chart: Chart, given: readonly SourceFiles[]): ChartIn
       ...charts.flatMap(({ lines }) => lines),
       ...(chart.sha256 === undefined ? [] : [verify]),
     ].join('\n'),
-    stdin: gzipSync(Buffer.concat([...entries, Buffer.alloc(1024)])).toString('base64'),
+    stdin: tarGz([values, ...charts.flatMap(({ files }) => files)]).toString('base64'),
   };
 }
