@@ -7,7 +7,7 @@ const orders: Readonly<Record<string, string>> = {
   '': 'core language host report system modules cluster project engine lab cli',
   'language/': 'python yaml expr vars vault',
   'cluster/': `model releases objects workloads kubeadm-config containerd control-plane encryption balancer membership etcd
-    certificates addons network offline kubelet machine configuration backup upgrade
+    certificates addons network offline kubelet machine configuration backup shutdown upgrade
     survey rules guards operations adoption collect modules.ts`,
   'project/': 'builtin-modules.ts inventory playbook own-modules bridge',
 };

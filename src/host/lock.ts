@@ -104,6 +104,9 @@ echo "held $hlb_i"`,
   };
 }
 
+/** Frees the lock of root on a host that is about to power off, where it would otherwise outlast the next boot. */
+export const dropRootLock = 'rm -f /var/lib/hlb/lock.*';
+
 /** Reads the holder of the lock. */
 export const readLock: Step = {
   script: `${findLock}\nif [ -n "$hlb_live" ]; then ${sayBusy}; else echo free; fi`,

@@ -21,10 +21,11 @@ export async function cutPower({ lab }: Cluster, hosts: readonly string[]): Prom
     return leader;
   });
   for (const leader of leaders) process.kill(leader, 'SIGKILL');
-  const supervisors = hosts.flatMap((host) => readState(places, lab.name)?.supervisors[host] ?? []);
-  const isOff = async (): Promise<boolean> => !supervisors.some(isAlive);
-  await until(`${hosts.join(', ')} to be off`, 60_000, isOff);
+  await until(`${hosts.join(', ')} to be off`, 60_000, async () => areOff({ lab }, hosts));
 }
+
+export const areOff = ({ lab }: Pick<Cluster, 'lab'>, hosts: readonly string[]): boolean =>
+  !hosts.flatMap((host) => readState(places, lab.name)?.supervisors[host] ?? []).some(isAlive);
 
 /** Boots every host of the lab that is off, and waits until it accepts logins. */
 export async function powerOn({ lab }: Cluster): Promise<void> {

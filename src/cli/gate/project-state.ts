@@ -5,6 +5,7 @@ import { backupObstacle, backupToRestore } from '../../cluster/backup/advice.ts'
 import { ownCasIn } from '../../cluster/backup/trust.ts';
 import { trustedFile } from '../../cluster/model/backup-places.ts';
 import type { ProjectState } from '../../cluster/model/snapshot.ts';
+import { poweredOffAt, powerLog } from '../../cluster/shutdown/power-log.ts';
 import { tried } from '../../core/result.ts';
 import { localFiles } from '../../system/files.ts';
 import type { DescribedHost } from '../read-only/described-hosts.ts';
@@ -32,7 +33,9 @@ export function projectStateOf(project: Project): ProjectState {
   const { cluster, controller } = project;
   const trusted = localFiles.readFile(join(cluster.inventory_dir, trustedFile)) ?? '';
   const newest = newestBackup(project);
+  const log = localFiles.readFile(join(withHome(controller.home, cluster.snapshots), powerLog));
   return {
+    poweredOffAt: poweredOffAt(log ?? ''),
     clusterName: cluster.cluster_name,
     backup: newest && basename(newest),
     plainSnapshots: savedFiles(project).filter((path) => /\/etcd-\w+\.db$/.test(path)),

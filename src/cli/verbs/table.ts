@@ -74,6 +74,22 @@ export const verbs: readonly Verb[] = [
     examples: { '': 'all control planes', cp2: 'only this one' },
   },
   {
+    name: 'shutdown',
+    summary: 'back up and stop the whole cluster, and power its nodes off, until "hlb start"',
+    playbooks: ['shutdown.yml'],
+    next: 'switch the machines on, and run hlb start',
+    examples: {
+      '--dry-run': 'show the order of the pods, and when the first certificate expires',
+      '': 'before work on the power',
+    },
+  },
+  {
+    name: 'start',
+    summary: 'bring a cluster back after "hlb shutdown", with all that was ready before',
+    playbooks: ['start.yml'],
+    examples: { '': 'wait for the machines that you switch on', '--allow host/unreachable=w1': 'go on without w1' },
+  },
+  {
     name: 'backup',
     summary: 'save an encrypted backup on this machine, or verify one',
     playbooks: ['etcd-snapshot.yml'],

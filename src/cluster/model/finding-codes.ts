@@ -1,5 +1,6 @@
 /** What the survey can find broken. Each blocks the operations that neither repair it nor run in spite of it. */
 export const faults = {
+  'cluster/shut-down': 'The cluster is shut down, or its shutdown or start has not finished.',
   'host/unreachable': 'A host is down. If this is allowed, operations skip the host.',
   'host/unreadable': 'A host, the API or etcd gives no usable answer.',
   'host/clock': 'The clock of a host differs from that of the controller by more than `clock_seconds`.',
@@ -83,6 +84,7 @@ export const risks = {
     'With `:NAME`: a change or the removal of this add-on deletes a Namespace, a volume claim, or a CustomResourceDefinition with objects.',
   'pods/conversion-webhook':
     'Kubernetes is upgraded while the conversion webhook of a CustomResourceDefinition has no backend.',
+  'shutdown/expiring': 'The cluster shuts down although a certificate expires within `renew_within` days.',
   'backup/unverified': 'A plain snapshot is used, whose origin hlb cannot verify.',
   'backup/two-cas': 'A snapshot is saved during a rotation of the CA.',
   'unsupported/system': 'The operating system is not supported.',
@@ -150,6 +152,7 @@ interface Traits {
 }
 
 const traits: Readonly<Record<string, Traits>> = {
+  'cluster/shut-down': { isOfCluster: true, allowed: 'never' },
   'host/unreachable': { allowed: 'by host' },
   'host/lost': { allowed: 'by host' },
   'host/clock': { allowed: 'never' },

@@ -11,7 +11,7 @@ export interface Operation {
   /** The planner that chooses the hosts and their work, and finds the obstacles. */
   readonly planner?: PlannerName | undefined;
   readonly stops: (typeof stoppedParts)[number] | undefined;
-  /** The hosts that the survey reads. With `control_plane`, the steps must verify their result themselves. */
+  /** The hosts that the survey reads. With `before`, which reads all, and `control_plane`, the steps must verify their result themselves. */
   readonly surveys: (typeof surveyScopes)[number];
   /** The hosts that join if they have not yet. With `all`, it may also create the cluster. */
   readonly joins: (typeof joiningHosts)[number] | undefined;
@@ -29,7 +29,7 @@ export const dangers = ['read-only', 'safe', 'disruptive', 'irreversible'] as co
 export const hostChoices = ['any', 'named', 'all'] as const;
 export const nodeGroups = ['control_plane', 'workers'] as const;
 export const joiningHosts = [...nodeGroups, 'all'] as const;
-export const surveyScopes = ['all', 'control_plane'] as const;
+export const surveyScopes = ['all', 'before', 'control_plane'] as const;
 export const stoppedParts = ['control-plane', 'node'] as const;
 export const plannerNames = [
   'configure',
@@ -42,6 +42,7 @@ export const plannerNames = [
   'reversible-upgrade',
   'rotate-ca',
   'rotate-encryption-key',
+  'shutdown',
   'upgrade',
 ] as const;
 export type PlannerName = (typeof plannerNames)[number];

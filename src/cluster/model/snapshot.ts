@@ -159,6 +159,7 @@ export const OpenOperation = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('restore'), file: z.string() }),
   z.object({ kind: z.literal('recovery'), lost: z.array(z.string()) }),
   z.object({ kind: z.literal('downgrade'), version: z.string() }),
+  z.object({ kind: z.literal('shutdown') }),
 ]);
 export type OpenOperation = z.output<typeof OpenOperation>;
 
@@ -190,7 +191,7 @@ export const NodeState = z.object({
   }),
   open_operation: OpenOperation.exactOptional().meta({
     description:
-      'If a restore of etcd, a recovery or a downgrade has begun and has not finished: its `kind` and its input',
+      'If a restore of etcd, a recovery, a downgrade or a shutdown has begun and has not finished: its `kind` and its input',
   }),
   kubespray: optionalFlag('True if Kubespray manages the host'),
   kube_vip: flag('Whether it has the manifest of kube-vip'),
@@ -377,6 +378,8 @@ export interface ProjectState {
   readonly hasIdentity: boolean;
   /** The fingerprints of the CAs that its cluster has had; empty if it has recorded none. */
   readonly cas: readonly string[];
+  /** When this controller has powered the cluster off, unless it has started it since. */
+  readonly poweredOffAt?: string | undefined;
 }
 
 /** The role "open_operation" keeps this file on the control planes while an operation runs whose traces suggest another one. */

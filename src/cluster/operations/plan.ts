@@ -48,6 +48,8 @@ export const ClusterWork = z.object({
   hosts: names,
   /** Whether the visits happen at the same time and without guards, because no API server is ready. */
   at_once: no,
+  /** For a shutdown: whether an earlier run has begun it. */
+  continues: z.boolean().exactOptional(),
   /** The Nodes whose API server has no graceful shutdown. */
   abrupt: names,
   /** What the drains may do to the workloads. They stop if they would do more. */

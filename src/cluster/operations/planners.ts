@@ -11,6 +11,7 @@ import { removal } from './planners/removal.ts';
 import { renew } from './planners/renew.ts';
 import { restart } from './planners/restart.ts';
 import { rotateCa, rotateEncryptionKey } from './planners/rotations.ts';
+import { shutdown } from './planners/shutdown.ts';
 import { reversibleUpgrade, upgrade } from './planners/upgrade.ts';
 
 const planners: Readonly<Record<PlannerName, Planner>> = {
@@ -24,6 +25,7 @@ const planners: Readonly<Record<PlannerName, Planner>> = {
   'reversible-upgrade': reversibleUpgrade,
   'rotate-ca': rotateCa,
   'rotate-encryption-key': rotateEncryptionKey,
+  shutdown,
   upgrade,
 };
 

@@ -3,6 +3,8 @@ import type { Result } from '../../core/result.ts';
 import { file } from '../../host/ask.ts';
 import { type AddonFacts, readAddonFacts } from '../addons/compatibility.ts';
 import { answerOf, questionsOf } from '../addons/inquiry.ts';
+import { kubeletValidUntil } from '../certificates/credentials.ts';
+import { credentialsOf, credentialsQuery } from '../certificates/host/credentials.ts';
 import clusterConfig from '../configuration/steps/cluster_config.ts';
 import kubeadmConfig from '../configuration/steps/kubeadm_config.ts';
 import { savedPath } from '../configuration/steps/kubeadm_config/reconfigure.ts';
@@ -23,7 +25,9 @@ import { MachineState } from '../model/machine/state.ts';
 import { type Reading, refusalBy, resultOf } from '../model/reading.ts';
 import type { ClusterModel, NodeModel } from '../model/settings/model.ts';
 import type { Answer } from '../model/snapshot.ts';
+import { readPods } from '../shutdown/host/objects.ts';
 import { offersReading } from '../upgrade/host/offers.ts';
+import { queriesOf, readWith } from '../workloads/host/workloads.ts';
 import { type DisruptionQuestions, disruptionReading } from './host/disruption.ts';
 
 /** Turns a reading into a function that returns its answer for a node. The further arguments must be plain data. */
@@ -46,6 +50,15 @@ const addonsReading: Reading<Result<AddonFacts, string>> = {
   read: (seen) => answerOf(seen, readAddonFacts),
 };
 
+/** Milliseconds since the epoch. The survey reports a host whose certificates cannot be read. */
+const kubeletExpiryReading: Reading<number> = {
+  observe: () => [credentialsQuery],
+  read: (seen) => {
+    const files = credentialsOf(seen);
+    return files.answered ? kubeletValidUntil(files.value) : Number.POSITIVE_INFINITY;
+  },
+};
+
 /** Lists everything that a planner can ask a host. Most readings are those of the step that later does the work. */
 export const readerOf = (cluster: ClusterModel, bind: Bind) => ({
   exists: bind((_, path: string) => anyExists([path])),
@@ -53,6 +66,8 @@ export const readerOf = (cluster: ClusterModel, bind: Bind) => ({
   disruption: bind((_, questions: DisruptionQuestions) => disruptionReading(cluster, questions)),
   updates: bind((node, refreshes: boolean) => updatesReading(cluster, node, refreshes)),
   offeredVersions: bind((_, minors: readonly number[]) => offersReading(cluster, minors)),
+  kubeletExpiry: bind(() => kubeletExpiryReading),
+  podsToStop: bind(() => ({ observe: (seen) => queriesOf(seen, readPods), read: (seen) => readWith(seen, readPods) })),
   addons: bind(() => addonsReading),
   keys: bind(() => resultOf(encryptionInfo, { path: cluster.encryption_file }, KeyState)),
 

@@ -23,6 +23,7 @@ import { ClusterState, type NodeState, type ProjectState, SurveyedHost } from '.
 import { changedFirewalld, offeredFirewalld } from '../network/firewalld-rules.ts';
 import { unenforcedPolicies } from '../network/policies.ts';
 import * as services from '../network/service-rules.ts';
+import { poweredOff } from '../shutdown/rules.ts';
 import { outOfService, surveyedHostsOf } from '../survey/out-of-service.ts';
 import { reversibleUpgrade, waysOn } from '../upgrade/reversible.ts';
 import { pendingUpgrade } from '../upgrade/rules.ts';
@@ -191,7 +192,9 @@ export function judgeCluster(
     hosts.map(({ node }) => node),
   );
   const { findings: ofHosts, passed } = judgeHosts(views, workersFirst, isAllowed);
-  const all = [...withOpenOperations(controlPlanes, withRejoinsLate(ofHosts)), ...findingsOf([runningKubeadm], views)];
+  const off = poweredOff(hosts, project);
+  const explained = off.length > 0 ? off : withOpenOperations(controlPlanes, withRejoinsLate(ofHosts));
+  const all = [...explained, ...findingsOf([runningKubeadm], views)];
   const reversible = reversibleUpgrade(
     api.version,
     controlPlanes.map(({ state }) => state),

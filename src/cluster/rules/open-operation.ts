@@ -3,8 +3,9 @@ import type { Finding, Work } from '../model/finding.ts';
 import { allows } from '../model/finding-codes.ts';
 import type { NodeView } from '../model/rule.ts';
 import type { OpenOperation } from '../model/snapshot.ts';
+import { withShutdown } from '../shutdown/rules.ts';
 
-function finishing(open: OpenOperation): Work {
+function finishing(open: Exclude<OpenOperation, { kind: 'shutdown' }>): Work {
   switch (open.kind) {
     case 'restore':
       return {
@@ -40,11 +41,12 @@ export function withOpenOperations(
   findings: readonly Finding[],
 ): readonly Finding[] {
   const open = controlPlanes.flatMap(({ node, state: { open_operation: record } }) =>
-    record === undefined ? [] : { host: node.name, record },
+    record === undefined || record.kind === 'shutdown' ? [] : { host: node.name, record },
   );
   const first = open.map(({ host, record }): Finding => ({ host, kind: 'broken', ...finishing(record) }));
   const isAllowed = controlPlanes.every(({ node }) => allows(node, 'etcd/no-quorum'));
-  if (isAllowed || !first.some(({ kind }) => kind === 'broken')) return [...first, ...findings];
+  if (isAllowed || !first.some(({ kind }) => kind === 'broken'))
+    return [...first, ...withShutdown(controlPlanes, findings)];
   const lost = open.flatMap(({ record }) => (record.kind === 'recovery' ? record.lost : []));
   return [...first, ...findings.filter((one) => !isLeftOpen(one, lost))];
 }

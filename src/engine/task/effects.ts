@@ -7,7 +7,7 @@ import { addHost, addToGroup } from '../../project/inventory/change.ts';
 import type { Inventory } from '../../project/inventory/model.ts';
 import type { Effect } from '../../modules/contract/effect.ts';
 import type { Shell } from '../connection/shell.ts';
-import { sleepUnlessAborted } from '../connection/sleep.ts';
+import { sleepUnlessAborted, stopped } from '../connection/sleep.ts';
 import type { BatchContext, RunContext } from '../context.ts';
 import type { HostState } from '../host-state.ts';
 import { knownAll } from '../variables/variables.ts';
@@ -63,6 +63,8 @@ export async function carryOut(
       return ok({});
     case 'await-connection':
       return awaitConnection(effect, shell);
+    case 'await-silence':
+      return awaitSilence(effect, shell);
     case 'mirror-here':
       return mirrorHere(effect, resolve(batch.play.play.baseDir, withHome(controller.home, effect.dest)), (file) =>
         saveFile(file, file.localPath, shell),
@@ -138,4 +140,18 @@ async function awaitConnection(effect: Of<'await-connection'>, shell: Shell): Pr
     if (elapsed + effect.intervalMs > effect.timeoutMs) return answered;
     if (!(await sleepUnlessAborted(clock, effect.intervalMs, signal))) return answered;
   }
+}
+
+/** Waits until the host takes no new connection. A rejected login does not count: the machine still runs then. */
+async function awaitSilence({ timeoutMs }: Of<'await-silence'>, shell: Shell): Promise<Result<DataObject, Failure>> {
+  const { clock, signal } = shell;
+  const deadline = clock.monotonic() + timeoutMs;
+  while (clock.monotonic() < deadline) {
+    await shell.drop();
+    if (!(await sleepUnlessAborted(clock, 1000, signal))) return err(stopped);
+    const session = await shell.session();
+    if (!session.ok && session.error.reason !== 'auth-failed') return ok({});
+  }
+  const message = `Expected the machine to be off after ${timeoutMs / 1000} s, but it still answers`;
+  return err({ reason: 'module-refused', message, retry: 'permanent', help: 'See "systemctl list-jobs" there' });
 }

@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { appendFile, readFile, rename, rm, writeFile } from 'node:fs/promises';
+import { appendFile, mkdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { expiredBackups } from '../../cluster/backup/contents.ts';
 import type { Failure } from '../../core/failure.ts';
@@ -17,6 +17,7 @@ export async function updateRecord(
 ): Promise<Result<DataObject, Failure>> {
   const path = place(effect.path);
   try {
+    await mkdir(dirname(path), { recursive: true, mode: 0o700 });
     await (effect.kind === 'append-text' ? appendFile(path, effect.text) : retainBackups({ ...effect, path }));
     return ok({ changed: true });
   } catch (error) {

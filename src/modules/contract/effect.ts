@@ -27,6 +27,8 @@ export type Effect =
       readonly intervalMs: number;
       readonly timeoutMs: number;
     }
+  /** Reconnects until the host no longer answers. */
+  | { readonly kind: 'await-silence'; readonly timeoutMs: number }
   | MirrorHere
   | { readonly kind: 'append-text'; readonly path: string; readonly text: string }
   /** Adds a backup to the record at `path`, in its folder. With `keep`, removes the older backups of that record. */

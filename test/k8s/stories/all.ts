@@ -4,6 +4,7 @@ import { backups } from './backups.ts';
 import { essentials } from './essentials.ts';
 import { maintenance } from './maintenance.ts';
 import { membership } from './membership.ts';
+import { powerOff } from './power-off.ts';
 import { recoverQuorum } from './recovery.ts';
 import { rotateCa } from './rotate-ca.ts';
 
@@ -12,6 +13,7 @@ export const stories: readonly Story[] = [
   ...essentials.filter((one) => !membership.includes(one)),
   ...maintenance,
   rotateCa,
+  ...powerOff,
   recoverQuorum,
   ...backups,
   ...membership,

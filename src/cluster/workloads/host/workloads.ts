@@ -64,7 +64,7 @@ export function readWith<T>(seen: Seen, reader: (ask: Ask) => T): Answer<T> {
 }
 
 /** kubectl prints a list, or for names a single object or nothing. */
-function get<T>(ask: Ask, what: string, schema: z.ZodType<T>, ...words: readonly string[]): readonly T[] {
+export function get<T>(ask: Ask, what: string, schema: z.ZodType<T>, ...words: readonly string[]): readonly T[] {
   const Printed = z.union([
     z.object({ items: z.array(schema) }).transform(({ items }) => items),
     schema.transform((one) => [one]),
@@ -326,12 +326,15 @@ function progressOf(ask: Ask, now: number): Progress {
 const budgetsAt = (ask: Ask): readonly Budget[] =>
   get(ask, 'the disruption budgets', Budget, '--raw=/apis/policy/v1/poddisruptionbudgets');
 
+export const controllersAt = (ask: Ask): readonly Controller[] =>
+  get(ask, 'the workloads', Controller, 'deployments,statefulsets', '--all-namespaces');
+
 /** Reads the whole cluster, once for a run. */
 export function readCluster(ask: Ask, conditions: Conditions, now: number) {
   const pods = podsAt(ask, {});
   return {
     pods,
-    controllers: get(ask, 'the workloads', Controller, 'deployments,statefulsets', '--all-namespaces'),
+    controllers: controllersAt(ask),
     volumes: pods.some(({ claims }) => claims.length > 0) ? get(ask, 'the volumes', Volume, 'persistentvolumes') : [],
     budgets: budgetsAt(ask),
     webhooks: requiredWebhooks(ask),

@@ -71,7 +71,12 @@ export const operationKeys: readonly Key[] = [
   key('stops', 'literal-text', 'What the rollouts stop. Those without "guard" get the guards for it.', stoppedParts),
   key('repairs', 'list', 'The codes of the faults that must be gone afterwards.'),
   key('despite', 'list', 'The faults that do not block it: all, codes, or parts such as etcd. ! marks an exception.'),
-  key('surveys', 'literal-text', 'With control_plane, the gate reads no worker, and no survey follows.', surveyScopes),
+  key(
+    'surveys',
+    'literal-text',
+    'With before, no survey follows the operation. With control_plane, the gate also reads no worker.',
+    surveyScopes,
+  ),
   key('joins', 'literal-text', 'The hosts that join. The gate refuses if a second cluster could result.', joiningHosts),
   key('during_upgrade', 'literal-boolean', 'Whether it may change the cluster while a reversible upgrade is open.'),
   key('needs_one_ca', 'literal-boolean', 'Whether it is refused during a rotation of the CA.'),
