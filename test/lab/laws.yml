@@ -148,6 +148,12 @@
   law: reads
 - workloads: {}
   story: drain-node
+- node_shutdown: {}
+  story: shutdown
+- cluster_shutdown: {}
+  story: shutdown
+- power_log: {}
+  story: shutdown
 - upgrade_step: {}
   elsewhere: test/cli/upgrade-step.test.ts
 - node_network: {node_name: w1, node_address: 192.0.2.21}

@@ -158,7 +158,7 @@ const shutdown: Story = {
       await timed(() => exits(0, 'shutdown --lock-timeout 300'));
       await expectOff(cluster);
       expect(await exits(3, 'plan')).toContain('has powered the cluster off');
-      expect(await exits(0, 'shutdown')).toContain('All nodes are off already');
+      expect(await exits(3, 'shutdown')).toContain('No node answers');
       await powerOn(cluster);
       expect(await exits(3, 'plan')).toContain('"hlb shutdown" has stopped its control plane');
       await killedAt({ task: 'Wait until all nodes are ready' }, 'start.yml');

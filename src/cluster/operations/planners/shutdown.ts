@@ -14,6 +14,8 @@ export const shutdown: Planner = (situation) => {
   const states = controlPlanes.flatMap(({ name }) => survey.hosts[name]?.state ?? []);
   const continues = survey.findings.some(({ code }) => code === 'cluster/shut-down');
   const reached = nodes.filter(({ name }) => survey.hosts[name]?.state !== undefined);
+  // The note of this controller is no proof: somebody else may have started the cluster, and the network may be down.
+  if (reached.length === 0) return { ...emptyPlan, findings: onCluster([noNodeAnswers]) };
   // The machines power off last, so one that is silent before then may still run its pods.
   const silent = continues && states.every(hasStoppedEtcd) ? [] : nodes.filter((node) => !reached.includes(node));
   const parts = [
@@ -23,9 +25,7 @@ export const shutdown: Planner = (situation) => {
   const names = reached.map(({ name }) => name);
   const report = [
     ...parts.flatMap((part) => part.report),
-    names.length === 0
-      ? 'All nodes are off already.'
-      : `The API servers and etcd stop last, and ${someOf(names)} power off.`,
+    `The API servers and etcd stop last, and ${someOf(names)} power off.`,
   ];
   const { backup } = survey;
   return {
@@ -41,6 +41,12 @@ export const shutdown: Planner = (situation) => {
     report,
   };
 };
+
+const noNodeAnswers = obstacle(
+  'cluster/shut-down',
+  'No node answers, and this machine has powered the cluster off before',
+  'Nothing is left to do, unless somebody has started it since',
+);
 
 interface Part {
   readonly findings: readonly Finding[];
