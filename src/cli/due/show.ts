@@ -5,6 +5,7 @@ import { localFiles } from '../../system/files.ts';
 import { printProblems, refuse, writerOf } from '../diagnostics.ts';
 import type { PlayOptions } from '../play/options.ts';
 import { play } from '../play/play.ts';
+import { appliedPlan } from '../runs/applied-plan.ts';
 import { problem } from '../problem.ts';
 import { createAsk } from '../../system/prompt.ts';
 import { localOrShipped } from '../shipped-playbooks.ts';
@@ -101,6 +102,7 @@ export async function applyDue(options: ApplyOptions, given: string, system: Sys
   const texts = new Map([[duePath, duePlayText(due, localOrShipped)]]);
   const code = await play([duePath], { ...options, fuse: true, yes: true }, system, {
     texts,
+    plan: appliedPlan(due, found.redactor),
     given,
     passwords: found.passwords,
     afterwards: (input) => offerSettings(input, options, system),

@@ -21,8 +21,11 @@ export interface RunOutcome {
 /** Called before each play, and without a play after the last one. It stops the run by setting `halted`. */
 export type Gate = (run: RunContext, play: Play | undefined) => Promise<void>;
 
+/** Called with the exit code of a run that has done its work, while its connections are still open. */
+export type BeforeClose = (exitCode: number) => Promise<void>;
+
 /** Runs all plays of the playbooks, emits events and closes all connections. */
-export async function run(given: RunOptions, gate?: Gate): Promise<RunOutcome> {
+export async function run(given: RunOptions, gate?: Gate, beforeClose?: BeforeClose): Promise<RunOutcome> {
   const { clock, journal } = given;
   const signal = journal.failed === undefined ? given.signal : AbortSignal.any([given.signal, journal.failed]);
   // Each host adds a listener, and Node warns about more than ten.
@@ -69,6 +72,7 @@ export async function run(given: RunOptions, gate?: Gate): Promise<RunOutcome> {
     // The run keeps its locks until it has ended its interim states. If `halt` was aborted too, the next run ends them.
     const { halt = new AbortController().signal } = options;
     if (!halt.aborted) await endInterims(context, halt, (state) => signal.aborted || state.endsWithRun === true);
+    await beforeClose?.(decided.of(context, cannotBegin ? 'cannot-begin' : undefined));
   } finally {
     for (const state of context.states.values()) state.counts.roundTrips = pool.roundTrips(state.name);
     await clearMarks(context, [...context.states.values()]);
