@@ -11,6 +11,7 @@ import { addKubeconfig } from './commands/kubeconfig.ts';
 import { addLab } from './commands/lab.ts';
 import { addLock, addRuns } from './commands/runs.ts';
 import { addPlay } from './commands/play.ts';
+import { addSupportBundle } from './commands/support-bundle.ts';
 import { addVault } from './commands/vault.ts';
 import type { End } from './option-values.ts';
 import type { System } from '../system/system.ts';
@@ -66,6 +67,7 @@ export function createProgram(system: System, end: End, wanted?: string): Comman
     addInit,
     addAdopt,
     addDoctor,
+    addSupportBundle,
     addCollect,
     addCheck,
     addInventory,
@@ -91,33 +93,20 @@ export function createProgram(system: System, end: End, wanted?: string): Comman
 }
 
 /** These get a line each. All others are only named, so that the help fits a screen. */
-const described = {
-  'Cluster:': ['init', 'adopt', 'plan', 'apply', 'status', 'kubeconfig'],
-  'Maintenance:': [
-    'upgrade',
-    'drain',
-    'uncordon',
-    'remove',
-    'reboot',
-    'patch',
-    'restart',
-    'backup',
-    'restore',
-    'rotate',
-    'reset',
-  ],
-};
-const forPlaybooks = ['play', 'check', 'playbooks', 'run', 'ping', 'facts', 'inventory', 'vars', 'vault', 'runs'];
+const described = [
+  ...['init', 'adopt', 'plan', 'apply', 'status', 'kubeconfig', 'runs', 'support-bundle'],
+  ...['upgrade', 'drain', 'remove', 'reboot', 'patch', 'restart', 'shutdown', 'backup', 'restore', 'rotate', 'reset'],
+];
+/** The line of their counterpart names these. */
+const counterparts = ['uncordon', 'start'];
+const forPlaybooks = ['play', 'check', 'playbooks', 'run', 'ping', 'facts', 'inventory', 'vars', 'vault'];
 
 function overview({ commands }: Command): string {
   const summaries = new Map(commands.map((one) => [one.name(), one.summary() || one.description()]));
-  const listed = [...Object.values(described).flat(), ...forPlaybooks];
+  const listed = [...described, ...counterparts, ...forPlaybooks];
   return [
     'Usage: hlb <command> [options]     "hlb help <command>" has options and examples',
-    ...Object.entries(described).flatMap(([title, names]) => [
-      title,
-      ...names.map((name) => `  ${name.padEnd(11)}${summaries.get(name)}`),
-    ]),
+    ...described.map((name) => `  ${name.padEnd(10)} ${summaries.get(name)}`),
     `Playbooks: ${forPlaybooks.join(' ')}`,
     `More:      ${[...summaries.keys()]
       .filter((name) => !listed.includes(name))

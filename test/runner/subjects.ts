@@ -156,6 +156,8 @@ export const subjects: Readonly<Record<string, string>> = {
   'src/cli/kubeconfig/': 'stories:doctor',
   'src/cli/lab/': 'lab vagrant',
   'src/cli/library/': 'package',
+  'src/cli/status/': 'everyday',
+  'src/cli/support-bundle/': 'everyday',
   'src/cli/verbs/': 'stories:remove-worker observed-results',
   'src/engine/': 'stories:bootstrap benchmarks',
   'src/engine/journal/': 'faults kills',

@@ -32,7 +32,7 @@ export const verbs: readonly Verb[] = [
   {
     name: 'drain',
     argument: '<hosts...>',
-    summary: 'evict the pods of nodes, and keep the nodes cordoned',
+    summary: 'evict the pods of nodes, and cordon them until "hlb uncordon"',
     playbooks: ['drain-node.yml'],
     next: 'hlb uncordon',
     examples: { w1: 'until "hlb uncordon w1"' },
@@ -75,7 +75,7 @@ export const verbs: readonly Verb[] = [
   },
   {
     name: 'shutdown',
-    summary: 'back up and stop the whole cluster, and power its nodes off, until "hlb start"',
+    summary: 'back up, stop and power off the whole cluster, until "hlb start"',
     playbooks: ['shutdown.yml'],
     next: 'switch the machines on, and run hlb start',
     examples: {
