@@ -91,7 +91,7 @@ export function addPlan(program: Command, system: System, end: End): void {
     .option('-l, --limit <pattern>', 'change only the hosts of this pattern; guards still ask all hosts')
     .optionsGroup('Look:')
     .option('--exit-code', 'without playbooks: exit code 10 for pending changes or drift')
-    .option('-D, --diff', 'without playbooks: show the changes to the objects of add-ons')
+    .option('-D, --diff', 'without playbooks: show the changes to files, settings and add-ons, without secrets')
     .option('--out <file>', 'without playbooks: save the plan for "hlb apply --plan"')
     .option('--what-if <host=state>', 'suppose that a host is down, or up, such as cp2=down; repeatable', collect);
   addReadOnlyOptions(command, 'the plan as JSON')

@@ -1,7 +1,8 @@
 import type { Result } from '../../core/result.ts';
 import type { Decision } from './decide.ts';
 import type { NodeModel } from '../model/settings/model.ts';
-import type { Work } from '../model/finding.ts';
+import { containerdDiffs } from './diffs.ts';
+import { type Work, withDiffs } from '../model/finding.ts';
 import { refusedIntrusions } from '../model/machine/intrusion.ts';
 
 type Node = Pick<NodeModel, 'allow' | 'is_control_plane'>;
@@ -13,19 +14,20 @@ export function containerdObstacles(node: Node, decision: Result<Decision, strin
 }
 
 /** Returns what `hlb plan` lists for the containerd of a joined node. */
-export function containerdWork(node: Node, decision: Result<Decision, string>): readonly Work[] {
+export function containerdWork(node: Node, decision: Result<Decision, string>, showsDiffs = false): readonly Work[] {
   const obstacles = containerdObstacles(node, decision);
   if (obstacles.length > 0 || !decision.ok) return obstacles.map((reason) => ({ kind: 'refused', reason }));
-  const { restarts, updates, evicts } = decision.value;
+  const { restarts, updates, evicts, files } = decision.value;
   const work = (reason: string, effect: string): Work => ({
     playbook: 'configure.yml',
     reason,
     change: { of: node.is_control_plane ? 'control plane' : 'worker', effect },
   });
-  return [
+  const all = [
     ...restarts.map((reason) =>
       work(reason, evicts ? 'drains the node and restarts containerd' : 'restarts containerd'),
     ),
     ...updates.map((reason) => work(reason, 'restarts nothing')),
   ];
+  return withDiffs(all, showsDiffs ? containerdDiffs(files) : undefined);
 }

@@ -17,7 +17,7 @@ export function parseToml(path: string, text: string): Result<Table, string> {
 
 export const tomlText = (table: Table): string => `${stringify(table, { numbersAsFloat: true }).trim()}\n`;
 
-const isTable = (value: TomlValue | undefined): value is Table =>
+export const isTable = (value: TomlValue | undefined): value is Table =>
   typeof value === 'object' && !Array.isArray(value) && !(value instanceof Date);
 
 export function valueAt(table: Table, path: Path): TomlValue | undefined {

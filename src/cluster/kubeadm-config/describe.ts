@@ -46,7 +46,7 @@ export function changeText(target: Target, { field, live, wanted }: Difference):
   return `${name}: ${live === undefined ? 'added' : wanted === undefined ? 'removed' : 'changed'}`;
 }
 
-const isCorefile = (field: string): boolean => pathOf(field)[1] === 'Corefile';
+export const isCorefile = (field: string): boolean => pathOf(field)[1] === 'Corefile';
 
 const isMoved = (...values: readonly (Json | undefined)[]): boolean => values.every((value) => isJsonObject(value));
 

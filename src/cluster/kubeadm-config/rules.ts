@@ -3,13 +3,14 @@ import type { JsonObject } from '../../core/value.ts';
 import { type Difference, differences } from '../model/differences.ts';
 import { type Comparison, changesOf, editsOf, type Target } from './comparison.ts';
 import { changeText, editText, fieldName, linesThatKeep, titleOf, valueText } from './describe.ts';
+import { type FileTexts, settingsDiffs } from './diffs.ts';
 import { thresholdsOffer } from './eviction.ts';
 import { fieldsOf, flagEntries, leaves, pathOf } from './fields.ts';
 import { type Restricted, turnsProfilingOff } from './hardening.ts';
 import { encryptionFlag, keysPathIn } from './keys-path.ts';
 import { invalidCheckpoints } from './node.ts';
 import type { Flag } from '../model/settings/types.ts';
-import { handEdits, obstacle, type Work } from '../model/finding.ts';
+import { handEdits, obstacle, type Work, withDiffs } from '../model/finding.ts';
 import { fixedSetting } from './fixed-settings.ts';
 
 /** How the configuration of a node, or the one that the cluster stores, differs from the inventory. */
@@ -82,7 +83,7 @@ export function unstoredKeys(
     stored &&
     keysPathIn(offered.length > 0 && changesOf(stored, overwriteEdits).length > 0 ? stored.wanted : stored.live);
   if (used === undefined || used === next) return undefined;
-  return `kube-apiserver reads its encryption keys from ${used}, but kubeadm would give the next one ${next ?? 'none'}. Give "kubeadm_config" the flag ${encryptionFlag} and the volume that the manifest has, and store them with configure.yml or "kubectl -n kube-system edit configmap kubeadm-config"`;
+  return `kube-apiserver reads its encryption keys from ${used}, but kubeadm would give the next one ${next ?? 'none'}. Give "kubeadm_config" the flag ${encryptionFlag} and the volume that the manifest has, and store them with "hlb apply" or "kubectl -n kube-system edit configmap kubeadm-config"`;
 }
 
 const isOffered = ({ offered = [] }: Compared, target: Target, change: Difference): boolean =>
@@ -124,7 +125,7 @@ const isListedByNodes = (target: Target, { field }: Difference): boolean =>
   (target === 'kubeadm-config' &&
     ['apiServer', 'controllerManager', 'scheduler', 'etcd'].includes(pathOf(field)[1] ?? ''));
 
-function changes(compared: Compared): readonly Work[] {
+function changes(compared: Compared, texts?: FileTexts): readonly Work[] {
   const { of, comparisons, kubelet } = compared;
   const effective = fieldsOf(leaves(kubelet?.effective ?? {}));
   return comparisons.flatMap(({ target, ...rest }) => {
@@ -140,7 +141,7 @@ function changes(compared: Compared): readonly Work[] {
     });
     const effect = 'joins and upgrades use it';
     const stored: Work = { playbook, reason: `${titleOf(target)} gets the new settings`, change: { of, effect } };
-    return own.length < all.length ? [...lines, stored] : lines;
+    return withDiffs(own.length < all.length ? [...lines, stored] : lines, texts && settingsDiffs(target, all, texts));
   });
 }
 
@@ -194,8 +195,8 @@ function foreignFlags(compared: Compared): readonly Work[] {
   }));
 }
 
-/** What `hlb plan` says about settings: changes of the inventory, changes that are refused, and hand edits. */
-export function settingsWork(compared: Compared): readonly Work[] {
+/** What `hlb plan` says about settings: changes of the inventory, changes that are refused, and hand edits. `texts` is set for `--diff`. */
+export function settingsWork(compared: Compared, texts?: FileTexts): readonly Work[] {
   const { comparisons, places, versions, isBetweenVersions } = compared;
   const refused = refusals(compared, false);
   if (refused.length > 0) return refused.map((reason) => ({ kind: 'refused', reason }));
@@ -205,7 +206,7 @@ export function settingsWork(compared: Compared): readonly Work[] {
     reason: `its settings cannot be applied, because it runs ${versions.running} and its kubeadm is ${versions.kubeadm}. Install kubeadm ${versions.running}, or upgrade`,
   };
   return [
-    ...(isBetweenVersions ? [] : [...changes(compared), ...hardening(compared)]),
+    ...(isBetweenVersions ? [] : [...changes(compared, texts), ...hardening(compared)]),
     ...(compared.of !== 'cluster' &&
     isBetweenVersions &&
     versions.running === versions.wanted &&
@@ -215,9 +216,12 @@ export function settingsWork(compared: Compared): readonly Work[] {
     ...(compared.of === 'cluster' && isBetweenVersions && new Set(Object.values(versions)).size === 1
       ? [{ playbook: 'upgrade.yml', reason: `kube-proxy does not have ${versions.wanted} yet` }]
       : []),
-    ...handEdits(
-      edits.map(({ target, difference }) => editText(target, difference)),
-      linesThatKeep(edits, places),
+    ...withDiffs(
+      handEdits(
+        edits.map(({ target, difference }) => editText(target, difference)),
+        linesThatKeep(edits, places),
+      ),
+      texts && comparisons.flatMap((one) => settingsDiffs(one.target, editsOf(one), texts)),
     ),
     ...foreignFlags(compared),
     ...overriddenFields(compared).map((reason): Work => ({ kind: 'drift', reason })),
@@ -296,7 +300,7 @@ export function settingsObstacles(
     ['The inventory has changes that are not applied:', ...due].join('\n    '),
     isBetweenVersions
       ? 'Take them back until the upgrade has ended. If the manifests have them already, store them with "kubectl -n kube-system edit configmap kubeadm-config"'
-      : 'Run configure.yml first, as "hlb apply" does',
+      : 'Run "hlb apply" first',
   );
   return [...refused, ...edits, ...(due.length === 0 || refused.length > 0 ? [] : [pending])];
 }

@@ -21,6 +21,16 @@ export const Repair = z.enum([
 ]);
 export type Repair = z.output<typeof Repair>;
 
+/** A setting that a new cluster or a new node gets. */
+const PlannedSetting = z.object({
+  of: z.enum(['cluster', 'node']),
+  name: z.string(),
+  value: z.string(),
+  /** Set if only a new cluster, or a new Node, can have another value. */
+  is_fixed: z.literal(true).exactOptional(),
+});
+export type PlannedSetting = z.output<typeof PlannedSetting>;
+
 /** Something that `hlb plan` or `hlb doctor` lists for one host. The module `due` describes the fields. */
 export const Finding = z.object({
   /** Empty for an obstacle of the whole cluster, and for an add-on. */
@@ -45,6 +55,8 @@ export const Finding = z.object({
   keep: z.array(z.string()).exactOptional(),
   /** What the playbook would change in files, for `hlb plan --diff`. The rule hides the secrets that are in no vault. */
   diffs: z.array(Diff).exactOptional(),
+  /** For a host that joins. */
+  gets: z.array(PlannedSetting).exactOptional(),
   repair: Repair.exactOptional(),
   /** The log that may have the cause: of a unit that has exited, or of kubelet about a subject. The survey quotes it. */
   log: z.enum(['kubelet', 'containerd', 'node-status', 'static-pods']).exactOptional(),
@@ -71,6 +83,10 @@ export const obstacle = (code: ObstacleCode, reason: string, advice?: string, al
   ...(advice !== undefined && { advice }),
   ...(allow !== undefined && { allow }),
 });
+
+/** Attaches diffs to the first of some findings that have one remedy. */
+export const withDiffs = (all: readonly Work[], diffs: readonly Diff[] = []): readonly Work[] =>
+  all.map((work, index) => (index === 0 && diffs.length > 0 ? { ...work, diffs: [...diffs] } : work));
 
 export const onHost = (host: string, all: readonly Work[]): Finding[] =>
   all.map((work) => ({ host, kind: 'due', ...work }));

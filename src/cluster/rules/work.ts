@@ -5,11 +5,14 @@ import { inOrderOfWork } from './order.ts';
 
 /** Work that the module `due` reported, with the hosts and reasons. */
 export interface DueWork
-  extends Omit<Finding, 'host' | 'reason' | 'change' | 'repair' | 'vars' | 'code' | 'log' | 'has_failed' | 'diffs'> {
+  extends Omit<
+    Finding,
+    'host' | 'reason' | 'change' | 'repair' | 'vars' | 'code' | 'log' | 'has_failed' | 'diffs' | 'gets'
+  > {
   /** The playbook that would be the remedy, and that is not advised because it has failed. */
   readonly failed?: string;
   readonly vars: JsonObject;
-  readonly hosts: readonly Pick<Finding, 'host' | 'reason' | 'change' | 'code' | 'diffs'>[];
+  readonly hosts: readonly Pick<Finding, 'host' | 'reason' | 'change' | 'code' | 'diffs' | 'gets'>[];
 }
 
 function withoutFailedRemedy({ has_failed: hasFailed, ...finding }: Finding): Finding & Pick<DueWork, 'failed'> {
@@ -23,7 +26,7 @@ function withoutFailedRemedy({ has_failed: hasFailed, ...finding }: Finding): Fi
 /** Groups the findings that have the same remedy. */
 export function workOf(findings: readonly Finding[]): readonly DueWork[] {
   const groups = new Map<string, DueWork & { readonly hosts: DueWork['hosts'][number][] }>();
-  for (const { host, reason, change, code, diffs, repair: _, vars = {}, command, ...rest } of findings.map(
+  for (const { host, reason, change, code, diffs, gets, repair: _, vars = {}, command, ...rest } of findings.map(
     withoutFailedRemedy,
   )) {
     const key = JSON.stringify([
@@ -43,6 +46,7 @@ export function workOf(findings: readonly Finding[]): readonly DueWork[] {
       ...(code === undefined ? {} : { code }),
       ...(change === undefined ? {} : { change }),
       ...(diffs === undefined ? {} : { diffs }),
+      ...(gets === undefined ? {} : { gets }),
     });
   }
   return inOrderOfWork([...groups.values()]);

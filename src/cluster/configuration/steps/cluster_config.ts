@@ -36,6 +36,7 @@ import type { Plan, Seen } from '../../../modules/contract/define.ts';
 import { adminKubeconfig } from '../../../modules/contract/kubernetes.ts';
 import { choice, required } from '../../../modules/contract/params.ts';
 import { plan, refuse } from '../../../modules/contract/plan.ts';
+import { noFileTexts } from '../../kubeadm-config/diffs.ts';
 import { kubeNodesOf, kubeNodesQuery } from '../../objects/node-states.ts';
 import { systemObject } from '../../objects/system-namespace.ts';
 import { imageIn, manifestQueryOf, manifestText, stoppedQueryOf } from '../../control-plane/host/control-plane.ts';
@@ -378,7 +379,7 @@ function obstaclesIn(p: Params, seen: Seen, compare: () => ReturnType<typeof com
   const unmoved = p.before === 'configure' ? unmovedEndpoint(p, seen) : undefined;
   if (unmoved !== undefined) {
     const reason = `The certificates would lose a name that nodes may use: ${unmoved}`;
-    return onHost(p.node.name, [obstacle('settings/pending', reason, 'Run move-endpoint.yml first')]);
+    return onHost(p.node.name, [obstacle('settings/pending', reason, 'Run "hlb play move-endpoint.yml" first')]);
   }
   return obstaclesBefore(p, () => {
     const found = compare();
@@ -418,7 +419,7 @@ export default defineStep({
     if (p.state === 'compared') return comparedPlan(obstaclesIn(p, seen, () => compared(p, sources, seen)));
     return p.state === 'applied' ? applying(p, sources, seen) : recording(p, sources, seen);
   },
-  result: (p, seen, made, done, inputs) => {
+  result: (p, seen, made, done, inputs, { diff }) => {
     if (p.state === 'compared') {
       const found = compared(p, sourcesOf(p, inputs), seen);
       const reason = unmovedEndpoint(p, seen) ?? unmovedProxy(p, seen);
@@ -430,7 +431,7 @@ export default defineStep({
       const brought = { ...p.cluster, encryption_file: keys ?? p.cluster.encryption_file };
       const needed = [...new Set(stored.flatMap((one) => filesOfOperator(brought, one.clusterConfiguration)))];
       return {
-        findings: [...move, ...ofRecord, ...findingsFor(p, found)],
+        findings: [...move, ...ofRecord, ...findingsFor(p, found, diff && onlyReports(p) ? noFileTexts : undefined)],
         ...(p.before !== undefined && { obstacles: obstaclesIn(p, seen, () => found) }),
         ...offeredIn(found),
         ...(problem !== undefined && { keys_problem: problem }),

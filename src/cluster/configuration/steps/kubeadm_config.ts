@@ -48,6 +48,7 @@ import {
   obstaclesField,
   offeredField,
   offeredIn,
+  onlyReports,
   refusalOf,
   settingsParams,
   sourceNeeds,
@@ -385,8 +386,11 @@ export default defineStep({
     node_registration: z.record(z.string(), z.json()).meta({ description: 'With `staged`: for `kubeadm_join`' }),
   }),
   convergence: (p) => (p.state === 'compared' ? 'reads' : 'converges'),
-  needs: (p: Params) => sourceNeeds(p),
-  observe: (p, seen, inputs) => queries(p, observed.withKubeletDefaults(p, sourcesOf(p, inputs), seen), seen),
+  needs: (p: Params) => [...sourceNeeds(p), ...(onlyReports(p) ? observed.storedFileNeeds(p) : [])],
+  observe: (p, seen, inputs, { diff }) => {
+    const sources = observed.withKubeletDefaults(p, sourcesOf(p, inputs), seen);
+    return [...queries(p, sources, seen), ...(diff && onlyReports(p) ? observed.textQueries(sources, seen) : [])];
+  },
   plan: (p, seen, inputs) => {
     const sources = observed.withKubeletDefaults(p, sourcesOf(p, inputs), seen);
     if (p.state === 'compared') return comparedPlan(obstaclesBefore(p, () => compared(p, sources, seen)));
@@ -394,7 +398,7 @@ export default defineStep({
     if (p.state === 'recovered') return recovering(p, seen);
     return { staged: staging, recorded: recording, applied: applying, rewritten: rewriting }[p.state](p, sources, seen);
   },
-  result: (p, seen, made, done, inputs) => {
+  result: (p, seen, made, done, inputs, { diff }) => {
     const found =
       p.state === 'compared'
         ? compared(p, observed.withKubeletDefaults(p, sourcesOf(p, inputs), seen), seen)
@@ -407,7 +411,7 @@ export default defineStep({
     );
     return {
       joined: seen.maybe(observed.joined)?.exists ?? true,
-      findings: findingsFor(p, found),
+      findings: findingsFor(p, found, diff && onlyReports(p) ? observed.fileTexts(p, inputs, seen) : undefined),
       ...(p.before !== undefined && { obstacles: obstaclesBefore(p, () => found) }),
       ...offeredIn(node),
       due: due.map(({ target }) => target),

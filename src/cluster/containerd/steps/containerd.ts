@@ -131,7 +131,7 @@ export default defineStep({
     const failed = done.find(
       (one, at) => one.status === 'failed' && made.kind === 'plan' && made.changes[at]?.kind === 'transaction',
     );
-    const work = host.joined ? containerdWork(p.node, decision) : [];
+    const work = host.joined ? containerdWork(p.node, decision, context.diff && p.state === 'compared') : [];
     return {
       joined: host.joined,
       due: decided === undefined || decided.restarts.length + decided.updates.length > 0,

@@ -14,6 +14,7 @@ import { withRemedy } from '../../model/finding-text.ts';
 import { allows } from '../../model/finding-codes.ts';
 import { clusterParam, nodeParam } from '../../model/params.ts';
 import { ClusterModel, NodeModel } from '../../model/settings/model.ts';
+import type { FileTexts } from '../diffs.ts';
 import { type Patch, patchesOf, type ShippedFile } from '../files.ts';
 import { type Compared, refusedSetting, settingsObstacles, settingsWork } from '../rules.ts';
 
@@ -159,8 +160,13 @@ export const refusalOf = (obstacles: readonly Work[]): Plan => refuse(obstacles.
 export const comparedPlan = (obstacles: readonly Work[]): Plan =>
   obstacles.length === 0 ? plan([], { why: 'comparing changes nothing' }) : refusalOf(obstacles);
 
-export function findingsFor({ node }: SettingsParams, compared: Compared | string | undefined): Finding[] {
+export function findingsFor(
+  { node }: SettingsParams,
+  compared: Compared | string | undefined,
+  texts?: FileTexts,
+): Finding[] {
   if (compared === undefined) return [];
-  const work = typeof compared === 'string' ? [{ kind: 'refused', reason: compared } as const] : settingsWork(compared);
+  const work =
+    typeof compared === 'string' ? [{ kind: 'refused', reason: compared } as const] : settingsWork(compared, texts);
   return [...findingsOf([() => work], [{ node }])];
 }

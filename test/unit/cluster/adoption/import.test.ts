@@ -306,7 +306,7 @@ describe('An adopted node without a record', () => {
   it('takes a change of an imported value for a change, which configure.yml must apply first', () => {
     expect(adopted([], { rendered: [graceful, pods(99)] })).toMatchObject({
       work: [offer, 'due: kubelet maxPods: 77 -> 99'],
-      obstacles: [expect.stringContaining('Run configure.yml first')],
+      obstacles: [expect.stringContaining('Run "hlb apply" first')],
     });
   });
 

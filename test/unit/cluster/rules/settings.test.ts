@@ -84,7 +84,7 @@ it("A field of kubelet that is set to kubelet's default is listed as not set bef
 describe('An upgrade', () => {
   it('waits for changes that are not applied', () => {
     expect(obstaclesBefore('upgrade', node([change], beforeUpgrade), false)).toEqual([
-      expect.stringContaining('not applied:\n    kubelet maxPods: 110 -> 200\n  Run configure.yml first'),
+      expect.stringContaining('not applied:\n    kubelet maxPods: 110 -> 200\n  Run "hlb apply" first'),
     ]);
   });
 
@@ -107,7 +107,7 @@ describe('An upgrade', () => {
 
   it.each([
     [true, 'kubectl -n kube-system edit configmap kubeadm-config'],
-    [false, 'Run configure.yml first'],
+    [false, 'Run "hlb apply" first'],
   ])('that has begun does not erase a hand edit that only the inventory has got (%s)', (isBetweenVersions, advice) => {
     const flag = field('kubeadm-config', 'field apiServer extraArgs encryption-provider-config', undefined, '/a');
     const compared = node([flag], { ...inUpgrade, of: 'cluster', isBetweenVersions });

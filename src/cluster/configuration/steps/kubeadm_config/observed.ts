@@ -5,9 +5,11 @@ import { contentOf, fileText } from '../../../../host/content.ts';
 import type { CommandQuery, FileQuery, Observation } from '../../../../host/observation.ts';
 import type { Seen } from '../../../../modules/contract/define.ts';
 import { kubeletConfig, kubeletFlagsFile, kubeletKubeconfig } from '../../../../modules/contract/kubernetes.ts';
+import type { Inputs } from '../../../../modules/contract/need.ts';
 import { imageIn, manifestQueryOf, manifestText, stoppedQueryOf } from '../../../control-plane/host/control-plane.ts';
 import { withAdopted } from '../../../kubeadm-config/adopted.ts';
 import type { Comparison, NodeTarget } from '../../../kubeadm-config/comparison.ts';
+import type { FileTexts } from '../../../kubeadm-config/diffs.ts';
 import { kubeadmInput, rejection, type Situation } from '../../../kubeadm-config/documents.ts';
 import { dropsDefaultThresholds, evictionPatch, wantsDefaultThresholds } from '../../../kubeadm-config/eviction.ts';
 import {
@@ -20,17 +22,19 @@ import {
   podIn,
   recordIn,
 } from '../../../kubeadm-config/fields.ts';
-import { hlbDirectory, type Patch, patchesDirectory } from '../../../kubeadm-config/files.ts';
+import { hlbDirectory, type Patch, patchesDirectory, type ShippedFile } from '../../../kubeadm-config/files.ts';
 import { kubeletOrderProblem } from '../../../kubeadm-config/flag-order.ts';
 import { filesOfRoot, isProfiling, staysUnrestricted } from '../../../kubeadm-config/hardening.ts';
 import { formerNamesQuery, withFormerNames } from '../../../kubeadm-config/host/former-names.ts';
 import {
+  fileNeed,
   kubeadmVersion,
   onlyReports,
   rejected,
   renderQuery,
   type SettingsParams,
   type Sources,
+  sourcesOf,
 } from '../../../kubeadm-config/host/kubeadm-render.ts';
 import { keysFileOf, keysPathOfManifest } from '../../../kubeadm-config/keys-path.ts';
 import {
@@ -83,6 +87,35 @@ export function fileQueries(p: SettingsParams, sources: Sources, seen: Seen): re
   const names = p.node.is_control_plane ? [formerNamesQuery] : [];
   const first = [joined, kubeadmVersion, patchFiles, record, file(p.cluster.encryption_file), ...names];
   return seen.maybe(record) === undefined ? first : [...first, ...shippedPaths(sources, seen).map(withHash)];
+}
+
+/** The files of `control_plane_files` as the project stores them, which may be in a vault. */
+export const storedFileNeeds = ({ cluster, node }: SettingsParams) =>
+  (node.is_control_plane ? cluster.control_plane_files : []).map(
+    (path) => ({ ...fileNeed(cluster, path), decrypt: false }) as const,
+  );
+
+/** The questions of `--diff`: the texts of the shipped files that differ from the inventory. */
+export const textQueries = (sources: Sources, seen: Seen): readonly FileQuery[] =>
+  seen.maybe(withText(recordPath('files'))) === undefined
+    ? []
+    : shippedPaths(sources, seen)
+        .filter((path) => {
+          const fact = seen.maybe(withHash(path));
+          const wanted = sources.files.find((one) => one.path === path)?.content.sha256;
+          return fact?.exists === true && fact.hashes.sha256 !== wanted;
+        })
+        .map(withText);
+
+/** Leaves out the files that the project keeps in a vault. */
+export function fileTexts(p: SettingsParams, inputs: Inputs, seen: Seen): FileTexts {
+  const sources = sourcesOf(p, inputs);
+  const stored = new Set(storedFileNeeds(p).map((need) => inputs(need).content.sha256));
+  const secret = sources.files.filter(({ content }) => !stored.has(content.sha256)).map(({ path }) => path);
+  const live = textQueries(sources, seen).map((query) => ({ path: query.path, text: fileText(seen(query)) ?? '' }));
+  const byPath = (all: readonly ShippedFile[]) =>
+    new Map(all.filter(({ path }) => !secret.includes(path)).map(({ path, text }) => [path, text]));
+  return { live: byPath(live), wanted: byPath(sources.files) };
 }
 
 function isNewOrHas({ name }: Patch, seen: Seen): boolean {
