@@ -74,6 +74,28 @@ describe('hlb plan without a playbook', () => {
     expect(stdout).toContain('1. bootstrap.yml: cp1: it does not belong to the cluster yet\n');
   });
 
+  it('shows what a new cluster and its nodes get, and what can never change', async () => {
+    const { hlb } = await setupHlb({
+      hosts: lines('[control_plane]', 'cp1 ansible_connection=local', '[workers]', 'w1 ansible_connection=local'),
+      'group_vars/workers.yml': 'node_labels: {pool: gpu}\nnode_taints: [{key: gpu, value: "yes", effect: NoSchedule}]',
+    });
+    const { stdout } = await hlb(['plan', '-i', 'hosts', '-e', 'kubernetes_version=v1.36.1 pod_subnet=10.9.0.0/16']);
+    expect(stdout).toMatch(/The cluster gets:\n +Kubernetes +v1\.36\.1\n +API endpoint +127\.0\.0\.1:\d+ /);
+    expect(stdout).toMatch(/network plugin +bridge\n +pod subnet +10\.9\.0\.0\/16 +\(can never change\)\n/);
+    expect(stdout).toMatch(/w1 gets:\n +role +worker\n +labels +pool=gpu\n +taints +gpu=yes:NoSchedule\n/);
+  });
+
+  it('prints the diffs of findings only with --diff, and once for all hosts', async () => {
+    const diffs = '[{subject: /etc/motd, before: "a\\n", after: "b\\n"}]';
+    const finding = `{host: "{{ inventory_hostname }}", kind: due, playbook: files.yml, reason: old, diffs: ${diffs}}`;
+    const { hlb, write } = await cluster();
+    await write('due.yml', play(`due: {findings: [${finding}]}`));
+    expect((await hlb(['plan', '-i', 'hosts', '--json'])).stdout).not.toContain('/etc/motd');
+    expect((await hlb(['plan', '-i', 'hosts', '--diff'])).stdout).toContain(
+      lines('   +++ /etc/motd on a, b', '   @@ -1 +1 @@', '   -a', '   +b', '   hlb play files.yml -i hosts'),
+    );
+  });
+
   it('names a host whose clock is wrong, instead of what seems to be broken then', requires('root'), async () => {
     const { hlb } = await setupHlb({ hosts: lines('[control_plane]', 'cp1 ansible_connection=local', '[workers]') });
     const ahead = 'data:text/javascript,const{now}=Date;Date.now=()=>now()+3*864e5+6e4';
@@ -107,12 +129,7 @@ describe('hlb plan without a playbook', () => {
     const { hlb } = await cluster();
     const { code, stdout } = await hlb(['plan', '-i', 'hosts', '-e', 'full=1']);
     expect(stdout).toBe(
-      lines(
-        'Broken, repair this first:',
-        '  a, b: its disk is full',
-        '',
-        '2 playbooks more will be pending after that.',
-      ),
+      lines('Broken, repair this first:', '  a, b: its disk is full', '', 'Pending after that: files.yml, note.yml'),
     );
     expect(code).toBe(3);
     expect(await hlb(['apply', '-i', 'hosts', '-e', 'full=1', '--yes'])).toMatchObject({ code: 3 });
@@ -145,6 +162,27 @@ describe('hlb apply', () => {
     expect(code).toBe(0);
   });
 
+  it('succeeds if the inventory gets a mistake during the run, and says that this edit is not applied', async () => {
+    const { hlb, write } = await cluster();
+    await write('group_vars/all.yml', 'color: red');
+    const edit = 'copy: {dest: "{{ playbook_dir }}/group_vars/all.yml", content: "color: ["}';
+    await write('note.yml', play('copy: {dest: "{{ playbook_dir }}/note", content: x}') + play(edit));
+    const { code, stdout, stderr } = await hlb(['apply', '-i', 'hosts', '--yes']);
+    expect([code, stdout], stderr).toEqual([0, expect.stringContaining('No pending changes.')]);
+    expect(stderr).toContain('The inventory has changed (group_vars/all.yml) during the run');
+  });
+
+  it('runs nothing if the inventory was edited while it asked', async () => {
+    const { onTerminal, write, dir } = await cluster();
+    const running = onTerminal(['apply', '-i', 'hosts']);
+    await running.said('[y/N]');
+    await write('group_vars/all.yml', 'color: red');
+    running.child.stdin?.write('y\r');
+    const { code, stdout } = await running.ended;
+    expect([code, stdout]).toEqual([3, expect.stringContaining('The inventory has changed')]);
+    expect(existsSync(join(dir, 'a'))).toBe(false);
+  });
+
   it('changes nothing without a terminal for the confirmation', async () => {
     const { hlb, dir } = await cluster();
     const { code, stderr } = await hlb(['apply', '-i', 'hosts']);
@@ -173,6 +211,7 @@ describe('hlb apply in a pipeline', () => {
       (await hlb(['apply', '-yi', 'hosts', '--plan', 'plan.json', ...more])).code;
     expect(await apply()).toBe(5);
     await save();
+    expect((await hlb(['apply', '-i', 'hosts', '--plan', 'plan.json'])).stdout).toMatch(/^Checking that plan.json/);
     expect(await apply('-e', 'lb_port=1234')).toBe(3);
     await write('a', 'x');
     expect([await apply(), existsSync(join(dir, 'b'))]).toEqual([3, false]);

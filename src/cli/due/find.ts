@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { refusalText } from '../../cluster/model/finding-text.ts';
+import { allowancesFor, refusalText } from '../../cluster/model/finding-text.ts';
 import { changesWhatGuardsCount } from '../../cluster/rules/order.ts';
 import type { Judged } from '../../cluster/rules/judge.ts';
 import { blockingIn, type DueWork } from '../../cluster/rules/work.ts';
@@ -16,7 +16,7 @@ import { previewRollouts } from '../../engine/rollout/preview-rollouts.ts';
 import { hashOf } from '../../host/content.ts';
 import { limitHosts } from '../../project/inventory/patterns.ts';
 import type { Play } from '../../project/playbook/tree.ts';
-import { loadInput } from '../input/load.ts';
+import { type Input, loadInput } from '../input/load.ts';
 import type { InputOptions, OutputOptions } from '../option-values.ts';
 import type { Passwords } from '../play/passwords.ts';
 import { problem } from '../problem.ts';
@@ -37,6 +37,8 @@ export interface DueOptions extends InputOptions, OutputOptions, ReachOptions {
   readonly diff?: true;
   /** Set for a plan that is saved, or compared with a saved one. */
   readonly binds?: { readonly file: string; readonly saved?: BoundInputs };
+  /** The project, if it must not be read again. */
+  readonly input?: Input;
 }
 
 export interface FoundDue {
@@ -48,6 +50,7 @@ export interface FoundDue {
   /** Set with `binds`, unless the cluster is broken. */
   readonly inputs: BoundInputs | undefined;
   readonly survey: Judged | undefined;
+  readonly input: Input;
   readonly passwords: Passwords;
   readonly redactor: Redactor;
 }
@@ -63,7 +66,7 @@ export async function findDue(
   known?: Passwords,
   limits: Pick<Controller, 'forbids'> = {},
 ): Promise<FoundDue | number> {
-  const input = await loadInput([pathOfFinder(playbook)], options, system);
+  const input = options.input ?? (await loadInput([pathOfFinder(playbook)], options, system));
   const { redactor } = input;
   let found: FoundDue | undefined;
   const limit = options.limit === undefined ? undefined : limitHosts(options.limit, input.inventory);
@@ -114,7 +117,7 @@ export async function findDue(
       return exitCodes.refused;
     }
     const id = idOf(work, redactor);
-    found = { survey: lastSurvey(), work, warnings, id, inputs: inputs?.value, passwords, redactor };
+    found = { survey: lastSurvey(), work, warnings, id, inputs: inputs?.value, input, passwords, redactor };
     return exitCodes.ok;
   });
   return found ?? code;
@@ -137,38 +140,46 @@ function idOf(work: readonly PreviewedWork[], redactor: Redactor): string {
 }
 
 /** What the checks of a playbook announce. */
-const Announced = z.object({ impact: z.array(z.string()), diffs: z.array(Diff).default([]) });
+const Announced = z.union([
+  z.object({ impact: z.array(z.string()), diffs: z.array(Diff).default([]) }),
+  z.object({ allowances: z.array(z.string()), diffs: z.array(Diff) }),
+]);
 
 /** Without warnings: nothing was done yet, so groups that the playbook makes are still missing. */
 async function preview(options: RunOptions, preparer: ReadOnlyRun['preparer'], isNext: boolean): Promise<Margin> {
   let impact: readonly string[] | undefined;
+  let ofAddons: readonly string[] = [];
   const diffs: Diff[] = [];
   const hear: RunOptions['emit'] = (event) => {
     const announced = event.type === 'host-result' ? Announced.safeParse(event.result).data : undefined;
-    impact ??= announced?.impact;
-    diffs.push(...(announced?.diffs ?? []));
+    if (announced === undefined) return;
+    if ('impact' in announced) impact ??= announced.impact;
+    else ofAddons = announced.allowances;
+    diffs.push(...announced.diffs);
   };
   const context = createRunContext({ ...options, emit: () => undefined });
   try {
-    const refusals: string[] = [];
+    const refusals: Required<Pick<Margin, 'refused' | 'allowances'>>[] = [];
     const check = async (checking: RunContext, play: Play): Promise<void> => {
       await runPlay(checking, play);
       for (const { stopped } of checking.states.values())
         if (stopped?.kind === 'failed' && stopped.failure.reason === 'module-refused')
-          refusals.push(stopped.failure.message);
+          refusals.push({ refused: stopped.failure.message, allowances: ofAddons });
     };
     const prepare = preparer(context);
     const prepareAndNote = async (play: Play): Promise<void> => {
       const plan = await prepare(play);
       const refusal = refusalText(plan?.findings ?? []);
-      if (refusal !== undefined) refusals.push(refusal);
+      if (refusal !== undefined) refusals.push({ refused: refusal, allowances: allowancesFor(plan?.findings ?? []) });
       else if (plan?.impact.length) impact ??= plan.impact;
     };
     const rollouts = await previewRollouts(context, [], check, prepareAndNote, hear);
-    if (isNext && refusals[0] !== undefined) return { refused: refusals[0] };
+    const shown = diffs.length > 0 ? { diffs } : {};
+    // No earlier playbook lifts the obstacles of add-ons that only an allowance lifts.
+    if ((isNext || ofAddons.length > 0) && refusals[0] !== undefined) return { ...refusals[0], ...shown };
     return rollouts.ok
-      ? { ...marginIn(rollouts.value), ...(impact && { impact }), ...(diffs.length > 0 && { diffs }) }
-      : { refused: rollouts.error.message };
+      ? { ...marginIn(rollouts.value), ...(impact && { impact }), ...shown }
+      : { refused: rollouts.error.message, ...shown };
   } finally {
     await context.pool.close();
   }

@@ -14,6 +14,8 @@ export interface Margin {
   readonly lowest?: { readonly node: string; readonly live: number };
   /** Why a guard would refuse a batch, and what helps. */
   readonly refused?: string;
+  /** The values of `--allow` that together lift the refusal. */
+  readonly allowances?: readonly string[];
 }
 
 /** Returns the lowest margin in the previews of one playbook. */

@@ -1,12 +1,19 @@
+import { isAbsolute, relative } from 'node:path';
 import { documentIn } from '../../cluster/kubeadm-config/fields.ts';
 import { blockingIn } from '../../cluster/rules/work.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
+import { someOf } from '../../core/some-of.ts';
+import type { Inventory } from '../../project/inventory/model.ts';
+import { isExecutable } from '../../project/inventory/sources.ts';
 import { localFiles } from '../../system/files.ts';
 import { printProblems, refuse, writerOf } from '../diagnostics.ts';
+import type { Input } from '../input/load.ts';
+import { nextCommand } from '../play/next-command.ts';
 import type { PlayOptions } from '../play/options.ts';
 import { play } from '../play/play.ts';
 import { appliedPlan } from '../runs/applied-plan.ts';
 import { problem } from '../problem.ts';
+import { changedInputs, inputDigests } from '../runs/inputs.ts';
 import { createAsk } from '../../system/prompt.ts';
 import { localOrShipped } from '../shipped-playbooks.ts';
 import type { System } from '../../system/system.ts';
@@ -25,17 +32,20 @@ export interface ShowDueOptions extends DueOptions {
   readonly out?: string;
 }
 
+const comparing = 'Comparing the cluster with the inventory...\n';
+
 /**
  * Runs `hlb plan` without a playbook, which lists the playbooks that are pending. `given` are the operator's options, for the
  * commands in the list.
  */
 export async function showDue(options: ShowDueOptions, given: string, system: System): Promise<number> {
   const binds = options.out === undefined ? {} : { binds: { file: options.out } };
+  if (system.err.isTerminal) system.err.write(comparing);
   const found = await findPending({ ...options, ...binds }, system);
   if (typeof found === 'number') return found;
+  warn(found, given, options, system);
   if (options.json === true) system.out.write(`${found.redactor.text(jsonOf('due', found, given))}\n`);
   else print(found, given, options, system);
-  warn(found, given, options, system);
   if (options.out !== undefined) {
     const content = savedText(jsonOf('due', found, given), found);
     const failed = writeNewFiles('', [{ path: options.out, content }]);
@@ -74,6 +84,8 @@ export async function applyDue(options: ApplyOptions, given: string, system: Sys
     return exitCodes.badInput;
   }
   const binds = reviewed && { binds: { file: options.plan ?? '', saved: reviewed.inputs } };
+  if (options.json !== true)
+    system.out.write(reviewed ? `Checking that ${options.plan} is still the plan...\n` : comparing);
   const found = await findPending({ ...options, ...binds }, system);
   if (typeof found === 'number') return found;
   warn(found, given, options, system);
@@ -98,22 +110,55 @@ export async function applyDue(options: ApplyOptions, given: string, system: Sys
       system.err.write('Nothing was changed.\n');
       return exitCodes.refused;
     }
+    const edited = await editsSince(found.input);
+    if (edited !== undefined) {
+      report(
+        'cli/no-plan',
+        `${edited} since this plan. Nothing was changed`,
+        'Run "hlb apply" again, and review its plan',
+      );
+      return exitCodes.refused;
+    }
   }
+  let applied = found.input;
   const texts = new Map([[duePath, duePlayText(due, localOrShipped)]]);
   const code = await play([duePath], { ...options, fuse: true, yes: true }, system, {
     texts,
     plan: appliedPlan(due, found.redactor),
     given,
     passwords: found.passwords,
-    afterwards: (input) => offerSettings(input, options, system),
+    afterwards: (input) => {
+      applied = input;
+      return offerSettings(input, options, system);
+    },
   });
   if (code !== exitCodes.ok) return code;
-  const after = await findDue('due.yml', options, system, found.passwords);
+  // The result is judged by the inventory that was applied, since the operator may have begun the next edit meanwhile.
+  const input = { ...applied, playbooks: found.input.playbooks, diagnostics: [] };
+  const after = await findDue('due.yml', { ...options, input }, system, found.passwords);
   if (typeof after === 'number') return after;
+  const edited = await editsSince(applied);
+  if (edited !== undefined) {
+    const { paint, write } = writerOf(system.err, after, options);
+    write([
+      `${paint('yellow', 'warning')}: ${edited} during the run, and that is not applied (${nextCommand('hlb plan', given)})`,
+    ]);
+  }
   if (options.json !== true) system.out.write('\n');
   print(after, given, options, system);
   if (isBlocked(after)) return exitCodes.refused;
   return dueIn(after).length > 0 ? exitCodes.pending : exitCodes.ok;
+}
+
+/** Names the files of the inventory that have changed since it was read; undefined if none has. */
+async function editsSince({ inventory, readInventory }: Input): Promise<string | undefined> {
+  const textsOf = (one: Inventory) => inputDigests({ inventory: one, readTexts: new Map() }, {}, '.', (text) => text);
+  // The output of a program may differ at each call.
+  const changed = changedInputs(textsOf(inventory), textsOf(await readInventory())).filter(
+    (path) => !isExecutable(path),
+  );
+  const files = changed.filter(isAbsolute).map((path) => relative('.', path));
+  return changed.length === 0 ? undefined : `The inventory has changed${files.length > 0 ? ` (${someOf(files)})` : ''}`;
 }
 
 async function findPending(options: DueOptions, system: System): Promise<FoundDue | number> {
@@ -136,7 +181,9 @@ function print(found: FoundDue, given: string, options: ShowDueOptions, { out }:
 /** On stderr, so that a script can still compare the output with "No pending changes." */
 function warn(found: FoundDue, given: string, options: DueOptions, { err }: System): void {
   const { paint, write } = writerOf(err, found, options);
-  for (const line of warningText(found.warnings, given, paint)) write([line]);
+  const lines = warningText(found.warnings, given, paint);
+  // The empty line sets the verdict apart.
+  if (lines.length > 0) write(err.isTerminal ? [...lines, ''] : lines);
 }
 
 function jsonOf(key: string, { work, warnings, id }: FoundDue, given: string): string {

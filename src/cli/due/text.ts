@@ -1,5 +1,5 @@
 import { addTo } from '../../core/lists-by-key.ts';
-import type { Paint } from '../../core/paint.ts';
+import type { Paint, Style } from '../../core/paint.ts';
 import { printable, printableLine } from '../../core/printable.ts';
 import { wrapped } from '../../core/wrapped.ts';
 import { shellQuote } from '../../language/python/shell-quote.ts';
@@ -9,57 +9,73 @@ import { nextCommand, optionsForOperation } from '../play/next-command.ts';
 import { blockingIn, type DueWork } from '../../cluster/rules/work.ts';
 import { diffLines, diffsOf } from './diffs.ts';
 import type { Margin } from './margins.ts';
+import { plannedSettingLines } from './planned-settings.ts';
 
 export interface PreviewedWork extends DueWork {
   readonly margin?: Margin;
 }
 
-/** Returns the command that does the work alone. `given` are the operator's options, such as `-i inventory`. */
-export function commandOf({ playbook, command, limit, allow, vars }: DueWork, given: string): string | undefined {
+/** Returns the operator's options for some playbooks, with these allowances. */
+function optionsWith(given: string, playbooks: readonly string[], allowances: readonly string[]): string {
+  const options = optionsForOperation(given, playbooks);
+  const added = [...new Set(allowances)].map((code) => `--allow ${shellQuote(code)}`);
+  return [options, ...added.filter((one) => !` ${options} `.includes(` ${one} `))].join(' ').trim();
+}
+
+/**
+ * Returns the command that does the work alone. `given` are the operator's options, such as `-i inventory`, and `allowances`
+ * those that it needs beside its own.
+ */
+export function commandOf(work: DueWork, given: string, allowances: readonly string[] = []): string | undefined {
+  const { playbook, command, limit, allow, vars } = work;
   if (playbook === undefined) return command?.startsWith('hlb ') ? nextCommand(command, given) : command;
   const options = optionsForOperation(given, [playbook], allow);
   const words = Object.entries(vars).map(([name, value]) => shellQuote(variableText(name, value)));
-  const override = allow === undefined ? '' : `--allow ${shellQuote(allow)}`;
+  const overrides = [...new Set([allow ?? [], allowances].flat())].map((code) => `--allow ${shellQuote(code)}`);
   const hosts = limit === undefined ? '' : `--limit ${shellQuote(limit)}`;
-  return ['hlb play', shellQuote(playbook), options, hosts, override, ...words.map((word) => `-e ${word}`)]
+  const name = playbook === 'upgrade.yml' && limit === undefined ? 'hlb upgrade' : `hlb play ${shellQuote(playbook)}`;
+  return [name, options, hosts, ...overrides, ...words.map((word) => `-e ${word}`)]
     .filter((word) => word !== '')
     .join(' ');
 }
 
-/** Returns the command that does all due work, with the allowances that its playbooks need. */
-function applyCommand(due: readonly DueWork[], given: string): string {
+const allowancesOf = (due: readonly PreviewedWork[]): readonly string[] =>
+  due.flatMap(({ margin }) => margin?.allowances ?? []);
+
+/** Returns the line with the command that does all due work, with the allowances that its playbooks need. */
+function applyLine(due: readonly PreviewedWork[], given: string): string {
   const playbooks = due.flatMap(({ playbook }) => playbook ?? []);
-  const options = [...new Set(due.flatMap(({ allow }) => allow ?? []))].reduce(
-    (before, code) => `${optionsForOperation(before, playbooks, code)} --allow ${shellQuote(code)}`.trim(),
-    optionsForOperation(given, playbooks),
-  );
+  const accepted = allowancesOf(due);
+  const options = optionsWith(given, playbooks, [...due.flatMap(({ allow }) => allow ?? []), ...accepted]);
   const limit = due[0]?.limit && `--limit ${shellQuote(due[0].limit)}`;
-  return ['hlb apply', options, limit].filter(Boolean).join(' ');
+  const lead = accepted.length === 0 ? 'All of them:' : 'All of them, if you accept the obstacles above:';
+  return [lead, 'hlb apply', options, limit].filter(Boolean).join(' ');
 }
 
 /** Formats due work for a terminal. While something blocks the rest, shows only that. */
 export function dueText(work: readonly PreviewedWork[], options: string, paint: Paint): readonly string[] {
+  const verdict = (color: Style, text: string): string => paint('bold', paint(color, text));
   const blocking = blockingIn(work);
+  const due = work.filter((one) => one.kind === 'due');
   if (blocking.length > 0) {
-    const other = work.filter((one) => one.kind === 'due').length;
+    const later = [...new Set(due.flatMap(({ playbook }) => playbook ?? []))];
     return [
-      paint('red', blocking[0]?.kind === 'broken' ? 'Broken, repair this first:' : 'hlb cannot apply the inventory:'),
+      verdict('red', blocking[0]?.kind === 'broken' ? 'Broken, repair this first:' : 'hlb cannot apply the inventory:'),
       ...blocking.flatMap((one) => itemLines(one, options, '  ', paint)),
-      ...(other === 0 ? [] : ['', `${counted(other, 'playbook')} more will be pending after that.`]),
+      ...(later.length === 0 ? [] : ['', printableLine(`Pending after that: ${later.join(', ')}`)]),
     ];
   }
-  const due = work.filter((one) => one.kind === 'due');
   const optional = work.filter((one) => one.kind === 'optional');
   const drift = work.filter((one) => one.kind === 'drift');
   const nothingDue =
     drift.length === 0
-      ? paint('green', 'No pending changes.')
-      : paint('yellow', 'No playbook is pending, but the cluster differs from the inventory.');
+      ? verdict('green', 'No pending changes.')
+      : verdict('yellow', 'No playbook is pending, but the cluster differs from the inventory.');
   return [
-    due.length === 0 ? nothingDue : `${counted(due.length, 'playbook')} pending, in this order:`,
+    due.length === 0 ? nothingDue : verdict('yellow', `${counted(due.length, 'playbook')} pending, in this order:`),
     ...due.flatMap((one, index) => itemLines(one, options, `${index + 1}. `, paint)),
-    ...(due.length === 0 ? [] : ['', `All of them: ${applyCommand(due, options)}`]),
-    ...driftLines(drift, options, paint),
+    ...(due.length === 0 ? [] : ['', paint('bold', applyLine(due, options))]),
+    ...driftLines(drift, due, options, paint),
     ...(optional.length === 0
       ? []
       : ['', '"hlb apply" leaves this to you:', ...optional.flatMap((one) => itemLines(one, options, '- ', paint))]),
@@ -88,9 +104,19 @@ export function warningText(warnings: readonly DueWork[], options: string, paint
   });
 }
 
-function driftLines(drift: readonly DueWork[], options: string, paint: Paint): readonly string[] {
+function driftLines(
+  drift: readonly DueWork[],
+  due: readonly PreviewedWork[],
+  options: string,
+  paint: Paint,
+): readonly string[] {
   if (drift.length === 0) return [];
-  const commands = new Set(drift.flatMap((one) => commandOf(one, options) ?? []));
+  // The playbook that erases an edit also does its pending work, which may need further allowances.
+  const erasing = ({ allow, ...one }: DueWork): string | undefined => {
+    const needed = allowancesOf(due.filter(({ playbook }) => playbook === one.playbook));
+    return commandOf(allow === undefined || needed.includes(allow) ? one : { ...one, allow }, options, needed);
+  };
+  const commands = new Set(drift.flatMap((one) => erasing(one) ?? []));
   return [
     '',
     paint('yellow', 'Drift, which "hlb apply" does not erase:'),
@@ -106,7 +132,7 @@ function driftLines(drift: readonly DueWork[], options: string, paint: Paint): r
 
 export function itemLines(one: PreviewedWork, options: string, lead: string, paint: Paint): readonly string[] {
   const indent = ' '.repeat(lead.length);
-  const command = commandOf(one, options) ?? one.advice;
+  const command = commandOf(one, options, one.margin?.allowances) ?? one.advice;
   const { lowest, refused, impact = [] } = one.margin ?? {};
   const reasons = reasonsOf(one, paint);
   // Changed settings are a list below the name of their playbook.
@@ -126,7 +152,7 @@ export function itemLines(one: PreviewedWork, options: string, lead: string, pai
   ];
   return [
     ...text.flatMap((line) => wrapped(line, `${indent}  `, paint)),
-    ...diffLines(one, paint).map((line) => indent + line),
+    ...[...plannedSettingLines(one, paint), ...diffLines(one, paint)].map((line) => indent + line),
     ...(command === undefined ? [] : [`${indent}${command}`]),
   ];
 }
@@ -163,6 +189,7 @@ export function dueJson(one: PreviewedWork, given: string): object {
     keep: keep ?? null,
     lowest: margin?.lowest ?? null,
     refused: margin?.refused ?? null,
+    ...(margin?.allowances?.length ? { allowances: margin.allowances } : {}),
     ...(margin?.impact && { impact: margin.impact }),
     ...(diffs.length > 0 && { diffs }),
     command: commandOf(one, given) ?? null,

@@ -17,6 +17,7 @@ import {
 import { commaSeparated } from '../model/settings/types.ts';
 import { isHostAddress } from './identity.ts';
 import type { Refusal } from '../membership/create-or-join.ts';
+import { plannedSettings } from '../membership/planned-settings.ts';
 import { type Finding, handEdits, repairing, type Work } from '../model/finding.ts';
 import type { NodeView, Rule } from '../model/rule.ts';
 import { otherNameText } from '../membership/node-names.ts';
@@ -72,7 +73,7 @@ export const otherNodeAddress: Rule = ({ node, kubeNode }) => {
   if (hasAddress(kubeNode.addresses, wanted)) return undefined;
   return {
     kind: 'drift',
-    reason: `its Node has the address ${kubeNode.addresses.join(', ')}, and the inventory says ${wanted}. To move the Node, set "node_ips: ${wanted}" and run configure.yml`,
+    reason: `its Node has the address ${kubeNode.addresses.join(', ')}, and the inventory says ${wanted}. To move the Node, set "node_ips: ${wanted}" and run "hlb apply"`,
     keep: dataLines({ node_ips: kubeNode.addresses.join(',') }),
   };
 };
@@ -133,11 +134,13 @@ export function removedRefusal(hosts: readonly Pick<NodeView, 'node' | 'state'>[
   };
 }
 
-export const notJoined: Rule = ({ node, state, clusterExists }) => {
+export const notJoined: Rule = (view) => {
+  const { node, state, clusterExists } = view;
   if (!node.is_node || state.joined) return undefined;
   const joins = node.is_control_plane ? 'add-control-plane.yml' : 'add-worker.yml';
   const playbook = clusterExists ? joins : 'bootstrap.yml';
-  if (!staysRemoved({ node, state })) return { playbook, reason: 'it does not belong to the cluster yet' };
+  if (!staysRemoved({ node, state }))
+    return { playbook, reason: 'it does not belong to the cluster yet', gets: plannedSettings(view) };
   return {
     kind: 'refused',
     playbook,

@@ -36,6 +36,26 @@ describe('hlb plan', () => {
       expect(dueText(work, given, painter(false))).toContain('All of them: hlb apply -i prod --allow api/downtime');
   });
 
+  it('gives each command all the allowances that the obstacles of its playbook need', () => {
+    const common = { playbook: 'addons.yml', vars: {}, hosts: [{ host: '', reason: 'shop differs' }] };
+    const margin = { refused: 'two obstacles', allowances: ['drift/addon:shop', 'addon/data-loss:shop'] };
+    const work = [
+      { ...common, kind: 'due', margin },
+      { ...common, kind: 'drift', allow: 'drift/addon:shop' },
+    ] as const;
+    const both = '--allow drift/addon:shop --allow addon/data-loss:shop';
+    expect(dueText(work, '', painter(false)).filter((line) => line.includes('--allow'))).toEqual([
+      `   hlb play addons.yml ${both}`,
+      `All of them, if you accept the obstacles above: hlb apply ${both}`,
+      `  To erase the hand edits: hlb play addons.yml ${both}`,
+    ]);
+  });
+
+  it('advises "hlb upgrade" for an upgrade', () => {
+    const hosts = [{ host: 'cp1', reason: 'it is older' }];
+    expect(textOf({ kind: 'due', playbook: 'upgrade.yml', vars: {}, hosts })).toContain('   hlb upgrade -i prod');
+  });
+
   it('names a host once if two checks give the same reason', () => {
     const hosts = ['cp1', 'w1', 'cp1'].map((host) => ({ host, reason: 'kubeadm rejects it' }));
     expect(textOf({ kind: 'broken', vars: {}, hosts })[1]).toBe('  cp1, w1: kubeadm rejects it');

@@ -5,7 +5,7 @@ import type { Context, Seen } from '../../../modules/contract/define.ts';
 import type { Inputs } from '../../../modules/contract/need.ts';
 import { plan, refuse } from '../../../modules/contract/plan.ts';
 import { obstacle, onCluster, type Work } from '../../model/finding.ts';
-import { refusalText } from '../../model/finding-text.ts';
+import { allowancesFor, refusalText } from '../../model/finding-text.ts';
 import { clusterParam } from '../../model/params.ts';
 import { defineStep } from '../../model/step.ts';
 import { titleOf } from '../../objects/kube-objects.ts';
@@ -119,10 +119,14 @@ export default defineStep({
   observe: (p, seen, inputs, context) => questionsOf(seen, (ask) => checkAll(p, ask, inputs, context)),
   plan: (p, seen, inputs, context) => {
     const all = checkedBy(p, seen, inputs, context);
-    const refusal = all.ok ? refusalText(onCluster(all.value.flatMap(({ obstacles }) => obstacles))) : all.error;
+    const checked = all.ok ? all.value : [];
+    const obstacles = onCluster(checked.flatMap((one) => one.obstacles));
+    const refusal = all.ok ? refusalText(obstacles) : all.error;
+    // The operator needs the diffs to decide about the obstacles.
+    const shown = { diffs: checked.flatMap(({ diffs }) => diffs), allowances: [...allowancesFor(obstacles)] };
     return refusal === undefined
       ? plan([], { why: 'checking changes nothing' })
-      : refuse(refusal, { result: { secrets: recordedSecrets(seen) } });
+      : refuse(refusal, { result: { ...shown, secrets: recordedSecrets(seen) } });
   },
   result: (p, seen, _plan, _done, inputs, context) => {
     const answer = checkedBy(p, seen, inputs, context);
