@@ -49,7 +49,7 @@
         that: rotation.next == '' or 'backup/two-cas' in hlb_node.allow
         fail_msg: >-
           A rotation of the CA has not ended, and a restore of this snapshot would bring the old CA back.
-          Run rotate-ca.yml first, or pass "--allow backup/two-cas"
+          Run "hlb rotate ca" first, or pass "--allow backup/two-cas"
       run_once: true
 
     - name: Save the backup

@@ -215,7 +215,7 @@
       debug:
         msg: >-
           etcd works on {{ recovery.survivor }}. Reinstall {{ recovery.lost | join(', ') }} before they reach the network, or replace them in the inventory.
-          Then run add-control-plane.yml
+          Then run "hlb play add-control-plane.yml"
       run_once: true
       when: recovery.lost | length > 0 and not ansible_check_mode
 

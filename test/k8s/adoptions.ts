@@ -113,7 +113,7 @@ ${system} delete pods --selector=k8s-app=kube-proxy; ${system} rollout status da
   );
   expect(await said(made, [0], 'status')).toContain(`${old}, used by kube-proxy on cp1, cp2, leads only to cp1`);
   expect(await said(made, [0], 'plan')).toContain(`kube-proxy reaches the API at ${old}`);
-  expect(await said(made, [2, 3], ...upgrade)).toContain('Run move-endpoint.yml');
+  expect(await said(made, [2, 3], ...upgrade)).toContain('Run "hlb play move-endpoint.yml"');
   await said(made, [0], 'play', '--yes', 'move-endpoint.yml');
   expect(await said(made, [0], 'status')).not.toContain('kube-proxy');
 }

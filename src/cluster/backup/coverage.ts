@@ -31,8 +31,8 @@ function missingBackup({ cluster, local: { file }, scheduled, now }: Coverage): 
   if ((age !== undefined && age <= recentSeconds) || (isScheduled && cluster.backup_hook !== '')) return undefined;
   if (isScheduled)
     return {
-      reason: 'the recent backups of the cluster are only on its control planes, and would be lost with them',
-      advice: 'run "hlb backup", or ship them with "backup_hook"',
+      reason: "the cluster's recent backups are only on its control planes",
+      advice: 'run "hlb backup", or set "backup_hook"',
     };
   const found =
     age === undefined ? 'has no complete backup of the cluster' : `has no backup newer than ${ageText(age)}`;
@@ -43,7 +43,7 @@ const singleKey = ({ cluster }: Coverage): Work | undefined =>
   new Set(cluster.backup_recipients).size === 1 && cluster.backup_key_copy === ''
     ? {
         reason: 'only one key opens the backups, and no copy of it is known',
-        advice: 'store a copy and set "backup_key_copy" to its place, or add a second key to "backup_recipients"',
+        advice: 'store a copy, and set "backup_key_copy"',
       }
     : undefined;
 

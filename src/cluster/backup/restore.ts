@@ -36,7 +36,7 @@ function livingRefusal(cluster: RuleCluster, hosts: readonly Host[], marked: Hos
   if (members.length > 0) {
     return {
       message: `Expected control planes without a cluster, found one on ${names(members)}`,
-      help: 'Run "hlb plan": recover-quorum.yml and etcd-restore.yml work with the control planes that are left. To give their data up, run "kubeadm reset" there',
+      help: 'Run "hlb plan": "hlb restore" works with the control planes that are left. To give their data up, run "kubeadm reset" there',
     };
   }
   const served = hosts.filter(({ state }) => state.endpoint_answers);

@@ -210,7 +210,8 @@ export const serversThrough = ({ routes }: Through, isDown: (host: string) => bo
 
 /** The remedy for an endpoint that depends on a host that is to stop. */
 export const moveHelp =
-  'Move the endpoint to hlb\'s balancers: set "lb_placement: static_pod", remove "control_plane_endpoint", and run move-endpoint.yml. If it is a balancer or a shared address that fails over by itself, say so with "endpoint_fails_over: true"';
+  'Move the endpoint to hlb\'s balancers: set "lb_placement: static_pod", remove "control_plane_endpoint", and run "hlb play move-endpoint.yml". If it is a balancer or a shared address that fails over by itself, say so with "endpoint_fails_over: true"';
 
 /** The remedy for one program that has kept a former endpoint. */
-export const leftBehindHelp = 'Run move-endpoint.yml, which gives every kubeconfig the endpoint of the inventory';
+export const leftBehindHelp =
+  'Run "hlb play move-endpoint.yml", which gives every kubeconfig the endpoint of the inventory';

@@ -90,7 +90,7 @@ function leftOut(members: readonly RotatingHost[], { nodes, balancers }: Rotatio
   if (missing.length === 0) return undefined;
   return {
     message: `The rotation would leave out ${someOf(missing)}, which could not reach the API afterwards`,
-    help: 'Add the hosts to the inventory, switch them on, and run without "--allow host/unreachable". Remove a machine that is gone with remove-worker.yml or remove-control-plane.yml',
+    help: 'Add the hosts to the inventory, switch them on, and run without "--allow host/unreachable". Remove a machine that is gone with "hlb remove NAME --dead"',
   };
 }
 
@@ -122,11 +122,11 @@ const obstacles: readonly (readonly [(host: RotatingHost, ca: string) => boolean
     `Expected no ${rotationDirectory}, found what is left of an earlier rotation on`,
     'Its marks would make the host skip rounds. Remove the folder there',
   ],
-  [({ state }) => state.moving, 'A move of the endpoint has not ended on', 'Run move-endpoint.yml first'],
+  [({ state }) => state.moving, 'A move of the endpoint has not ended on', 'Run "hlb play move-endpoint.yml" first'],
   [
     ({ node, state }) => node.runs_balancer && state.foreign_balancer === true,
     'hlb does not manage the balancer of',
-    'Run migrate-balancers.yml first',
+    'Run "hlb play migrate-balancers.yml" first',
   ],
 ];
 

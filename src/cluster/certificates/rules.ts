@@ -23,7 +23,7 @@ function authorityWork({ name, days }: Certificates['authorities'][number]): Wor
   if (file !== undefined)
     return {
       kind,
-      reason: `${found}. Extend it as root on each of these hosts, then run restart-control-plane.yml with "-e restart_all=true"`,
+      reason: `${found}. Extend it as root on each of these hosts, then run "hlb restart"`,
       command: `openssl x509 -in ${file}.crt -signkey ${file}.key -days 3650 -out ${file}.new && mv ${file}.new ${file}.crt`,
     };
   if (days >= 0) return { kind, playbook: 'rotate-ca.yml', reason: found };

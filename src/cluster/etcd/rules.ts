@@ -47,7 +47,7 @@ export function replacementObstacle(
   const addresses = addressesOf(cluster, leaving);
   const isMember = etcd.members.some((member) => isMemberAt(member, addresses));
   if (joining.length > 0 || etcd.voting % 2 === 0 || !isMember) return undefined;
-  return `Every other control plane of the inventory is one of the ${etcd.voting} members of etcd, so nobody would take the place of ${leaving.join(', ')}. Put the new host into the group "control_plane", or run remove-control-plane.yml`;
+  return `Every other control plane of the inventory is one of the ${etcd.voting} members of etcd, so nobody would take the place of ${leaving.join(', ')}. Put the new host into the group "control_plane", or run "hlb remove NAME"`;
 }
 
 /** How etcd and its database end at the start if the data directory is damaged or emptied. */

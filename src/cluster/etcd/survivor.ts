@@ -70,7 +70,7 @@ export function recoveryOf(input: RecoveryInput): z.output<typeof Recovery> | Re
   if (survivor.quorum && (survivor.members.length === 0 || silent.some(isMember))) {
     return {
       message: `etcd has a quorum on ${survivor.name}, so it must not be rebuilt`,
-      help: 'See "hlb plan". To remove a machine that is gone, run remove-control-plane.yml --limit NAME --allow host/lost=NAME',
+      help: 'See "hlb plan". To remove a machine that is gone, run "hlb remove NAME --dead"',
     };
   }
   if (silent.some(({ name }) => !input.lost.includes(name))) {

@@ -7,7 +7,7 @@ import { pathOf } from './fields.ts';
 const subnets = 'Running pods and services have addresses of the old range, so another one needs a new cluster';
 const domain = 'Running pods and all tokens of service accounts use the old domain, so another one needs a new cluster';
 const address =
-  'The other nodes know this control plane by its name and address. Replace it with replace-control-plane.yml';
+  'The other nodes know this control plane by its name and address. Replace it with "hlb play replace-control-plane.yml"';
 const data = 'etcd would start without its data';
 
 /** Why a field cannot change while the cluster runs, by its configuration and path. */

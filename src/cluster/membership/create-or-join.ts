@@ -34,7 +34,7 @@ export type Membership =
 export function membershipOf({ controlPlanes, hosts, endpoint }: MembershipInput): Membership {
   const restoring = [...hosts].find(([, host]) => host.restoring !== undefined && !host.joined)?.[0];
   if (restoring !== undefined)
-    return refused(`The restore of a backup has not finished on ${restoring}`, 'Run restore-cluster.yml again');
+    return refused(`The restore of a backup has not finished on ${restoring}`, 'Run "hlb restore" again');
   const members = [...hosts].filter(([, host]) => host.belongs);
   const [first, second] = clustersByCa(members.map(([name, { ca }]) => [name, ca]));
   if (first !== undefined && second !== undefined) {
@@ -55,7 +55,7 @@ export function membershipOf({ controlPlanes, hosts, endpoint }: MembershipInput
     const unasked = unknown.map((name) => `${name}: not asked`);
     return refused(
       `${someOf(members.map(([name]) => name))} ${members.length === 1 ? 'belongs' : 'belong'} to a cluster, and no API server of the inventory is ready (${[...states, ...unasked].join('; ') || 'no control plane belongs to it'})`,
-      'Bring one control plane back first ("crictl ps -a" and "journalctl -u kubelet" there say why it is down). If all are lost, run restore-cluster.yml. To give the cluster up, run "kubeadm reset" on each of its hosts',
+      'Bring one control plane back first ("crictl ps -a" and "journalctl -u kubelet" there say why it is down). If all are lost, run "hlb restore". To give the cluster up, run "kubeadm reset" on each of its hosts',
     );
   }
   if (unknown.length > 0) {
@@ -86,7 +86,7 @@ function completion(
   if (joined.length > 0) {
     return refused(
       `"kubeadm init" has not finished on ${begun}, but ${someOf(joined)} joined its cluster, which may be in use`,
-      `Run the missing phases with "kubeadm init phase" on ${begun}, then remove /var/lib/kubelet/hlb-kubeadm-unfinished there. To give the cluster up, run reset.yml`,
+      `Run the missing phases with "kubeadm init phase" on ${begun}, then remove /var/lib/kubelet/hlb-kubeadm-unfinished there. To give the cluster up, run "hlb reset"`,
     );
   }
   if (unknown.length === 0) return { kind: 'new', contact: begun };

@@ -80,7 +80,7 @@ export function settingsRefusal(cluster: RuleCluster, states: ReadonlyMap<string
   if (problems.length === 0 && moving.length > 0)
     return {
       message: `The move of the endpoint has not ended on ${someOf(moving)}, so a new node might get the old one`,
-      help: 'Run move-endpoint.yml again',
+      help: 'Run "hlb play move-endpoint.yml" again',
     };
   if (problems.length === 0) return undefined;
   const effects = problems.flatMap(({ variables }) => variables.map((name) => settings.get(name)?.change));

@@ -32,7 +32,7 @@ export function untestedPlugins(
           {
             kind: 'warning',
             reason,
-            advice: `Upgrade ${name} to a version that is, with "network_plugin_version" if hlb manages it`,
+            advice: 'see "hlb doc network_plugin_version"',
           },
         ]
       : [];

@@ -145,7 +145,7 @@ export function unmetNeed(
   if (membership.kind === 'new' && joins !== 'all')
     return obstacle(
       'node/cannot-join',
-      'There is no cluster yet, or its "kubeadm init" has not finished: run bootstrap.yml',
+      'There is no cluster yet, or its "kubeadm init" has not finished: run "hlb play bootstrap.yml"',
     );
   const isNew = controlPlanes.some(({ node, state }) => !state.joined && limit?.has(node.name) !== false);
   if (joins !== 'workers' && cluster.external_etcd !== null && isNew)

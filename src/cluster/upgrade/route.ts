@@ -114,7 +114,7 @@ export function upgradeRoute(
   const offline = obstacle(
     'upgrade/version',
     `An offline folder has one version, and the upgrade needs ${steps.join(', then ')}`,
-    `Run "hlb collect" and upgrade.yml for each of them, first with "-e kubernetes_version=${steps[0]}"`,
+    `Run "hlb collect" and "hlb upgrade" for each of them, first with "-e kubernetes_version=${steps[0]}"`,
   );
   return {
     steps,

@@ -35,7 +35,7 @@ export const rotateCa: Story = {
     expect.soft(commandsOf(await planned())).toEqual([`hlb play ${playbook}`]);
     expect.soft((await hlb(['plan'])).stdout).toContain('lowest margin: 2');
     await refuses('Run "hlb rotate ca" first', 'add-worker.yml');
-    await refuses('Run rotate-ca.yml first', 'etcd-snapshot.yml');
+    await refuses('Run "hlb rotate ca" first', 'etcd-snapshot.yml');
 
     await measured(async () => {
       for (const task of ['Round 2: write the files of the control plane', 'Round 3: restart the components'])

@@ -64,7 +64,7 @@ describe('A cluster whose kubeadm fails at one phase after another', skipFor(rea
     expect(status.code).toBe(3);
     expect(plan.stdout).toContain('"kubeadm init" has begun there and has not finished');
     const refused = await unchanged(lab, () => playShipped('add-worker.yml', lab.inventory), ['w1']);
-    expect(refused.text).toContain('has not finished: run bootstrap.yml');
+    expect(refused.text).toContain('has not finished: run "hlb play bootstrap.yml"');
   });
 
   // The workers of a new cluster join before its other control planes.

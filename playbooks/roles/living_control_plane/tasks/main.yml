@@ -37,7 +37,7 @@
     that: living_control_plane_lists | map('intersect', living_control_plane_lists[0]) | map('length') | min > 0
     fail_msg: >-
       Expected one cluster of etcd, but another control plane has no member in common with {{ living_control_plane }}.
-      Run recover-quorum.yml, which compares the clusters and asks which one stays
+      Run "hlb play recover-quorum.yml", which compares the clusters and asks which one stays
   vars:
     living_control_plane_lists: "{{ ansible_play_hosts | map('extract', hostvars, ['living_control_plane_own', 'members']) | select | list }}"
   when: living_control_plane != '' and living_control_plane_needs_one_cluster
@@ -52,7 +52,7 @@
     that: living_control_plane != ''
     fail_msg: >-
       etcd answers on 0 of {{ groups['control_plane'] | length }} control planes, and at least 1 must answer. See "hlb status".
-      If its quorum is permanently lost, run recover-quorum.yml
+      If its quorum is permanently lost, run "hlb play recover-quorum.yml"
   run_once: true
 
 - name: Record the state of etcd that this control plane reports

@@ -184,10 +184,10 @@ function balancerObstacles(host: MovingHost): readonly string[] {
   if (!node.runs_balancer || isForeignBalancerInUse(host)) return [];
   const wanted = cluster.lb_placement === 'static_pod' ? 'static_pod' : 'service';
   if (state.balancer !== '' && !host.hasOwnBalancer)
-    return ['Its balancer has a configuration that hlb has not written. Run migrate-balancers.yml first'];
+    return ['Its balancer has a configuration that hlb has not written. Run "hlb play migrate-balancers.yml" first'];
   if (state.balancer !== '' && state.balancer !== wanted)
     return [
-      `Its balancer runs as ${state.balancer}, and the inventory says ${wanted}. Run migrate-balancers.yml first`,
+      `Its balancer runs as ${state.balancer}, and the inventory says ${wanted}. Run "hlb play migrate-balancers.yml" first`,
     ];
   return (host.hasOwnBalancer ? [] : host.listening).map(
     (port) =>

@@ -104,10 +104,10 @@ export default defineStep({
         help: 'Run this with "lb_placement: service" and that port in "lb_port", and change them afterwards',
       });
     if (moves && p.state.balancer === '')
-      return refuse(`${uses}. It has no balancer to replace`, { help: 'Run move-endpoint.yml' });
+      return refuse(`${uses}. It has no balancer to replace`, { help: 'Run "hlb play move-endpoint.yml"' });
     return plan([], {
       why: 'comparing changes nothing',
-      warnings: moves ? [`${uses}. Run move-endpoint.yml next`] : [],
+      warnings: moves ? [`${uses}. Run "hlb play move-endpoint.yml" next`] : [],
     });
   },
   result: (p, seen, _plan, _done, inputs) => {

@@ -123,7 +123,7 @@ function start(p: Params, seen: Seen): Plan {
   const config = seen(configQuery(p));
   if (!config.exists || config.content === undefined) {
     return refuse(`A stand-in needs the configuration of the balancer, but "${configQuery(p).path}" is missing`, {
-      help: 'Run update-backends.yml, which writes it',
+      help: 'Run "hlb play update-backends.yml", which writes it',
     });
   }
   const own = standInConfig(new TextDecoder().decode(config.content), p.image !== undefined);

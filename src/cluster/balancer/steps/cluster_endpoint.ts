@@ -145,7 +145,7 @@ function checkingCopies(p: Params, seen: Seen): Plan {
   return refuse(
     `The nodes use ${p.cluster.endpoint}, and these still name ${p.former.join(' or ')}: ${someOf(copies)}`,
     {
-      help: 'Give them the new endpoint with the tool that installed them, such as helm, then run move-endpoint.yml again. With "-e keep_old_endpoint=true", it ends the move and leaves the old endpoint open',
+      help: 'Give them the new endpoint with the tool that installed them, such as helm, then run "hlb play move-endpoint.yml" again. With "-e keep_old_endpoint=true", it ends the move and leaves the old endpoint open',
     },
   );
 }

@@ -71,7 +71,7 @@ export default defineStep({
         warnings: [`Keep the old endpoint until these have the new one: ${users}`],
       });
     return refuse(`The old endpoint stays open, because it is still in use: ${users}`, {
-      help: 'Give them the new endpoint, then run move-endpoint.yml again. With "-e keep_old_endpoint=true", it ends the move and leaves the old endpoint open',
+      help: 'Give them the new endpoint, then run "hlb play move-endpoint.yml" again. With "-e keep_old_endpoint=true", it ends the move and leaves the old endpoint open',
     });
   },
 });

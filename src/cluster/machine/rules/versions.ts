@@ -22,21 +22,19 @@ export const endedVersion = onNodes((view) => {
   const release = releaseOf(view.cluster.kubernetes_version);
   if (minor > release.minor)
     return warning(
-      `Kubernetes v1.${minor} is newer than v1.${release.minor}, the newest that this hlb knows, so hlb cannot check what it needs`,
+      `Kubernetes v1.${minor} is newer than v1.${release.minor}, the newest that this hlb can check`,
       'update hlb',
     );
   const today = new Date(view.now * 1000).toISOString().slice(0, 10);
   if (today <= release.endOfLife) return undefined;
   const reason =
     minor < release.minor
-      ? `Kubernetes v1.${minor} has reached its end of life, and gets no security fixes`
-      : `Kubernetes v1.${minor} reached its end of life on ${release.endOfLife}, and gets no security fixes`;
+      ? `Kubernetes v1.${minor} has reached its end of life`
+      : `Kubernetes v1.${minor} reached its end of life on ${release.endOfLife}`;
   const isNew = !view.machines.some(({ state }) => state.joined);
   return warning(
     reason,
-    isNew
-      ? `set kubernetes_version to a maintained version, such as ${versionOfNewClusters}`
-      : `set kubernetes_version to the newest v1.${minor + 1}, then run upgrade.yml`,
+    isNew ? `set kubernetes_version to ${versionOfNewClusters}` : `run "hlb upgrade v1.${minor + 1}.PATCH"`,
   );
 });
 
@@ -68,7 +66,7 @@ export const containerdVersion = onNodes((view) => {
   const used = view.state.joined ? installed : wanted;
   // Another rule reports the problem of a new node.
   if (seriesOf(used) === '' || (problem !== '' && !view.state.joined)) return undefined;
-  const fix = view.state.joined ? 'set containerd_version, and run configure.yml' : 'set containerd_version';
+  const fix = view.state.joined ? 'set containerd_version, and run "hlb apply"' : 'set containerd_version';
   const oldest = oldestContainerd(version);
   if (isOlder(used, oldest)) {
     const reason = `it has containerd ${used}, and the kubelet of v1.${minorOf(view.cluster.kubernetes_version)} needs ${oldest} or later`;
@@ -78,8 +76,8 @@ export const containerdVersion = onNodes((view) => {
   const least = tested.find((one) => seriesOf(one) === seriesOf(used)) ?? tested.at(-1) ?? '';
   if (!isOlder(used, least) || isAllowed(view, 'containerd')) return undefined;
   return warning(
-    `containerd ${used} is not tested with Kubernetes v1.${minorOf(view.cluster.kubernetes_version)}. Tested are ${tested.join(', ')} and their later patches`,
-    `${fix}; or, to keep it without this warning, add unsupported/containerd to "allow" in the inventory`,
+    `containerd ${used} is not tested with Kubernetes v1.${minorOf(view.cluster.kubernetes_version)}`,
+    `set containerd_version to ${least} or later${view.state.joined ? ', and run "hlb apply"' : ''}`,
   );
 });
 

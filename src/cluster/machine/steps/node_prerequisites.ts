@@ -90,13 +90,13 @@ function verified(p: Params, seen: Seen, context: Context): Plan {
     if (context.check) return plan([], { unknown: 'what starts the node may be a task that check mode does not run' });
     return refuse(
       `${context.host} does not reach the server in ${kubeletKubeconfig} after ${p.timeout} s. The last check found: ${api.last}`,
-      { help: 'See "hlb status". When the node reaches the API, run return-to-service.yml' },
+      { help: 'See "hlb status". When the node reaches the API, run "hlb play return-to-service.yml"' },
     );
   }
   const unmet = unmetPrerequisites(p.node, inEffect(p.node, seen)).filter(({ essential }) => essential);
   if (unmet.length === 0) return plan([], { why: 'the prerequisites are in effect, and the node reaches the API' });
   return refuse(`${context.host} cannot run pods: ${unmet.map(({ reason }) => reason).join('; ')}`, {
-    help: `Run bootstrap.yml, or "systemctl restart ${bootService}" on the node, and then return-to-service.yml. "hlb doctor" names files with other values`,
+    help: `Run "hlb play bootstrap.yml", or "systemctl restart ${bootService}" on the node, and then "hlb play return-to-service.yml". "hlb doctor" names files with other values`,
   });
 }
 

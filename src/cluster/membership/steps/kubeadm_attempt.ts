@@ -117,7 +117,7 @@ function cleaning(p: Params, seen: Seen): Plan {
   if (unfinished === 'init' && !hasData && seen(certificateQuery).exists) {
     return refuse(
       `This host has been a node of a cluster, but etcd has no data in ${data.map(({ path }) => path).join(' or ')}`,
-      { help: 'Mount or restore the data. To give that cluster up, run reset.yml' },
+      { help: 'Mount or restore the data. To give that cluster up, run "hlb reset"' },
     );
   }
   return plan([

@@ -49,7 +49,7 @@ export default defineStep({
       return plan([], { why: 'the host is a control plane already' });
     if (unfinished !== 'init' && found.length > 0) {
       return refuse(`The host has files of a cluster that it has not begun to create: ${found.join(', ')}`, {
-        help: 'Look at "journalctl -u kubelet". To give that cluster up, run reset.yml',
+        help: 'Look at "journalctl -u kubelet". To give that cluster up, run "hlb reset"',
       });
     }
     if (seen(dropIn).exists) {

@@ -8,7 +8,7 @@ import { planDrains } from '../rollout.ts';
 export const removal: Planner = (situation) => {
   const { named, contact, survey } = situation;
   if (!survey.has_api || named.some(({ name }) => name === contact.name)) {
-    const advice = 'See "hlb plan". To delete the cluster, run reset.yml';
+    const advice = 'See "hlb plan". To delete the cluster, run "hlb reset"';
     return {
       ...emptyPlan,
       findings: onCluster([obstacle('api/unavailable', 'No control plane with a ready API server would stay', advice)]),

@@ -49,7 +49,7 @@ export function settingConflicts(cluster: ClusterModel): readonly SettingProblem
       code: 'cluster/conflict',
       path: ['lb_placement'],
       message: `"lb_placement" is "none" without "control_plane_endpoint", which allows one control plane, and the inventory has ${cluster.control_planes.length}`,
-      help: 'Set "lb_placement" to static_pod and run move-endpoint.yml before you add control planes, or set "control_plane_endpoint" to the endpoint that the cluster has',
+      help: 'Set "lb_placement" to static_pod and run "hlb play move-endpoint.yml" before you add control planes, or set "control_plane_endpoint" to the endpoint that the cluster has',
     });
   if (cluster.lb_placement === 'external' && cluster.control_plane_endpoint === '' && cluster.balancer_hosts.length > 1)
     problems.push({
@@ -78,7 +78,7 @@ export function settingConflicts(cluster: ClusterModel): readonly SettingProblem
       code: 'cluster/conflict',
       path: ['control_plane_endpoint'],
       message: `"lb_placement" ${cluster.lb_placement} runs a balancer at 127.0.0.1:${cluster.lb_port} on every node, and with the endpoint ${cluster.endpoint} no node would use it`,
-      help: 'To keep that endpoint, set "lb_placement: none". To use the balancers, remove "control_plane_endpoint", and run move-endpoint.yml if the cluster exists',
+      help: 'To keep that endpoint, set "lb_placement: none". To use the balancers, remove "control_plane_endpoint", and run "hlb play move-endpoint.yml" if the cluster exists',
     });
   if (cluster.external_etcd !== null && cluster.kubeadm_config.etcd?.local !== undefined)
     problems.push({

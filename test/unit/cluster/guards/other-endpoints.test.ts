@@ -48,7 +48,7 @@ describe('api_backends, with an endpoint that is none of the balancers of hlb', 
     const world = { ready, loaded: onAll(servers), used: { cp2: { ...ofFirst, client } } };
     expect(ask(guard, {}, world, restart('cp1'))).toMatchObject({
       message: expect.stringContaining(`on cp2, the endpoint api.example.org:6443 of ${client} leads only to cp1`),
-      help: expect.stringMatching(/^Run move-endpoint.yml/),
+      help: expect.stringMatching(/^Run "hlb play move-endpoint.yml"/),
     });
     expect(verdictOn(world, restart('cp3'))).toBe('pass');
     expect(askBackends(guard, world)).toMatchObject({ cp1: 3, cp2: 1 });

@@ -51,7 +51,7 @@ describe('a restore onto new control planes', () => {
   it('keeps bootstrap.yml from making an empty cluster with the keys of the backup', () => {
     const states = new Map([['cp1', { ...fresh('cp1'), restoring }]]);
     expect(membershipOf({ controlPlanes: ['cp1'], hosts: states, endpoint: '' })).toMatchObject({
-      help: 'Run restore-cluster.yml again',
+      help: 'Run "hlb restore" again',
     });
   });
 });

@@ -87,7 +87,7 @@ describe('the recovery of a quorum', () => {
 
   it('does not touch a cluster that has a quorum', () => {
     const member = working(100, 'cp1', 'cp2', 'cp3');
-    expect(decide([dead, member, member])).toEqual(refusal('has a quorum', 'remove-control-plane.yml'));
+    expect(decide([dead, member, member])).toEqual(refusal('has a quorum', 'hlb remove NAME --dead'));
     expect(decide([at(90), member, member], { survivor: 'cp1' })).toEqual(refusal('must not be rebuilt from cp1'));
     expect(decide([unreadable, member, member])).toMatchObject({ rebuilds: false, fenced: [] });
     expect(decide([at(100), member, member])).toMatchObject({ rebuilds: false, fenced: [] });

@@ -31,13 +31,9 @@ describe('the version of an inventory', () => {
 
   it.each([
     ['v1.34.3', '2026-10-27', []],
-    [
-      'v1.34.3',
-      '2026-10-28',
-      ['warning: Kubernetes v1.34 reached its end of life on 2026-10-27, and gets no security fixes'],
-    ],
+    ['v1.34.3', '2026-10-28', ['warning: Kubernetes v1.34 reached its end of life on 2026-10-27']],
     ['v1.35.1', '2026-12-26', []],
-    ['v1.29.0', '2026-12-26', ['warning: Kubernetes v1.29 has reached its end of life, and gets no security fixes']],
+    ['v1.29.0', '2026-12-26', ['warning: Kubernetes v1.29 has reached its end of life']],
     ['v1.38.0', '2026-12-26', [expect.stringMatching(/^warning: Kubernetes v1.38 is newer than v1.37/)]],
   ])('%s gets these warnings from hlb plan on %s', async (kubernetes_version, today, expected) => {
     expect(await verdicts({ cp1: { joined: true } }, { kubernetes_version }, 'plan', today)).toEqual(expected);
