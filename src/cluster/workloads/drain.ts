@@ -97,6 +97,14 @@ function noted(view: BatchView, workloads: ReadonlyMap<string, Workload>, leavin
   return progress;
 }
 
+/** Notes what is lost with a pod that ends: the run of a Job, a pod that nothing replaces, or a local volume. */
+function noteLosses(progress: Progress, pod: Pod, { volumes }: Announced): void {
+  const { owner, namespace } = pod;
+  if (owner === undefined) progress.unmanaged = [...new Set([...progress.unmanaged, titleOf(pod)])];
+  else if (pod.isBatch) progress.jobs = [...new Set([...progress.jobs, titleOf({ namespace, name: owner.name })])];
+  for (const claim of volumes[titleOf(pod)] ?? []) progress.volumes[claim] = idOf(pod) ?? '';
+}
+
 /** Ends the wait for a batch, and notes which workloads have their ready pods again, and which do not. */
 function concluded(progress: Progress, workloads: ReadonlyMap<string, Workload>): Progress {
   const moved = new Set(progress.moved);
@@ -167,6 +175,9 @@ export function drainStep(view: BatchView, original: ReadonlySet<string>): Step 
       budgets.length > 0 && budgets.every((one) => allows(node, `drain/disruption-budget:${titleOf(one)}`));
     // Also against a budget, since some operators move a pod only after a refused eviction.
     if (stays === undefined) actions.push({ kind: isOverridden ? 'delete' : 'evict', pod });
+    // A Job that a budget holds may still finish by itself.
+    const ends = stays === undefined && (holder === undefined || isOverridden);
+    if (ends || pod.endsAt !== undefined) noteLosses(progress, pod, announced);
   }
   for (const one of workloads.values()) {
     const hasReturned = one.ready.length > 0 && one.ready.every((pod) => nodes.has(pod.node) && !original.has(pod.uid));
@@ -205,19 +216,27 @@ export function admitStep(view: BatchView): Step {
 }
 
 /** Returns a line such as `Workloads: 14 moved, 1 interrupted as announced (shop/cart, 12 s)`. */
-export function recapOf({ moved, unready, downSince, downSeconds }: Progress, { keeps }: Announced): string {
+export function recapOf(progress: Progress, { keeps }: Announced): string {
+  const { moved, unready, downSince, downSeconds, jobs, unmanaged, volumes } = progress;
   const down = Object.keys({ ...downSeconds, ...downSince });
-  const part = (how: string, isAnnounced: boolean): readonly string[] => {
-    const ids = down.filter((id) => (keeps[id] === 0) === isAnnounced);
-    const each = ids.map((id) => `${titleOfId(id)}, ${id in downSince ? 'not ready yet' : `${downSeconds[id]} s`}`);
-    return ids.length === 0 ? [] : [`${ids.length} interrupted ${how} (${someOf(each)})`];
+  const staysDown = (id: string): boolean => id in downSince && Object.values(volumes).includes(id);
+  const lengthOf = (id: string): string => {
+    if (staysDown(id)) return 'stays down without its volume';
+    return id in downSince ? 'not ready yet' : `${downSeconds[id]} s`;
   };
-  const reasons = Object.values(unready).map(({ reason }) => reason);
+  const interrupted = (isAnnounced: boolean): readonly string[] =>
+    down.filter((id) => (keeps[id] === 0) === isAnnounced).map((id) => `${titleOfId(id)}, ${lengthOf(id)}`);
+  const part = (all: readonly string[], one: string, many = one): readonly string[] =>
+    all.length === 0 ? [] : [`${all.length} ${all.length === 1 ? one : many} (${someOf(all)})`];
+  const reasons = Object.entries(unready).flatMap(([id, { reason }]) => (staysDown(id) ? [] : reason));
   return [
     `Workloads: ${moved.filter((id) => !down.includes(id)).length} moved`,
-    ...(down.length === 0 ? ['none interrupted'] : []),
-    ...part('as announced', true),
-    ...part('outside the plan', false),
-    ...(reasons.length === 0 ? [] : [`${reasons.length} not ready (${someOf(reasons)})`]),
+    ...(down.length + jobs.length + unmanaged.length === 0 ? ['none interrupted'] : []),
+    ...part(interrupted(true), 'interrupted as announced'),
+    ...part(interrupted(false), 'interrupted outside the plan'),
+    ...part(jobs, 'Job interrupted', 'Jobs interrupted'),
+    ...part(unmanaged, 'pod deleted for good', 'pods deleted for good'),
+    ...part(Object.keys(volumes), 'local volume gone with its node', 'local volumes gone with their nodes'),
+    ...part(reasons, 'not ready'),
   ].join(', ');
 }

@@ -119,6 +119,18 @@ function strandedPods(
   return stranded;
 }
 
+/** Returns, by pod, the claims of the volumes that no node can mount after a removal. */
+function leavingVolumes(view: DrainView, evicted: readonly Pod[], volumesOf: VolumesOf): Impact['volumes'] {
+  if (view.afterwards !== 'removed') return {};
+  const nodes = remainingNodes(view);
+  return Object.fromEntries(
+    evicted.flatMap((pod) => {
+      const leaving = volumesOf(pod).filter(({ nodeTerms }) => !nodes.some((node) => meets(nodeTerms, ...node)));
+      return leaving.length === 0 ? [] : [[titleOf(pod), leaving.map(({ claim }) => claim)]];
+    }),
+  );
+}
+
 function whyNoSurge({ id, controller, pods }: Workload, volumesOf: VolumesOf): string | undefined {
   if (!id.startsWith('Deployment/') || controller === undefined) return 'it is not a Deployment';
   if (controller.recreates) return 'its strategy is Recreate';
@@ -143,6 +155,8 @@ export interface Fate {
 export interface Impact {
   readonly fates: readonly Fate[];
   readonly stranded: ReadonlyMap<Pod, string>;
+  /** See `Announced`. */
+  readonly volumes: Record<string, string[]>;
 }
 
 export function impactOf(view: DrainView): Impact {
@@ -181,7 +195,11 @@ export function impactOf(view: DrainView): Impact {
     return maySurge ? { ...common, kind: 'surges' } : interrupted((wantsSurge && noSurge) || 'it has one replica');
   };
   const affected = new Set(evicted.map(idOf));
-  return { stranded, fates: [...workloadsIn(view).values()].filter(({ id }) => affected.has(id)).map(fateOf) };
+  return {
+    stranded,
+    volumes: leavingVolumes(view, evicted, volumesOf),
+    fates: [...workloadsIn(view).values()].filter(({ id }) => affected.has(id)).map(fateOf),
+  };
 }
 
 function effectOf({ kind, keeps, workload }: Fate): string {
@@ -201,7 +219,8 @@ const lostQueries =
   'Will lose a few DNS queries over UDP in the seconds after a pod of CoreDNS exits; resolvers repeat them';
 
 /** Names every interrupted workload, however many there are, since the operator confirms them. */
-export function impactLines({ fates }: Impact): readonly string[] {
+export function impactLines({ fates, volumes }: Impact): readonly string[] {
+  const claims = [...new Set(Object.values(volumes).flat())];
   const byReason = new Map<string, string[]>();
   for (const fate of fates)
     if (fate.reason !== undefined) addTo(byReason, `${effectOf(fate)}, because ${fate.reason}`, fate.workload.title);
@@ -216,6 +235,9 @@ export function impactLines({ fates }: Impact): readonly string[] {
   const avoidable = fates.find(({ reason, noSurge }) => reason === 'it has one replica' && noSurge === undefined);
   return [
     ...[...byReason].map(([heading, titles]) => `${heading}: ${titles.join(', ')}`),
+    ...(claims.length === 0
+      ? []
+      : [`Will leave the cluster for good, because they are local volumes of a removed node: ${claims.join(', ')}`]),
     ...(avoidable === undefined ? [] : [`To start the replacement first: ${surgeCommand(avoidable.workload)}`]),
     ...line('Will move after its replacement is ready', 'surges'),
     ...line('Will move while other replicas serve', 'moves'),

@@ -255,6 +255,7 @@ export function judgeDrains(view: DrainView): Verdict & { readonly announced: An
       keeps: Object.fromEntries(
         impact.fates.flatMap(({ workload, keeps }) => (keeps === undefined ? [] : [[workload.id, keeps]])),
       ),
+      volumes: impact.volumes,
       apart: [...new Set(nodesApart(impact))],
       surged: impact.fates.filter(({ maySurge }) => maySurge).map(({ workload }) => workload.id),
     },

@@ -165,6 +165,8 @@ export const Announced = z.object({
   /** No two of these nodes may be in one batch. */
   apart: names,
   surged: names,
+  /** By pod, the claims of its volumes that only a removed node can mount. Both are named as by `titleOf`. */
+  volumes: z.record(z.string(), names).default({}),
 });
 export type Announced = z.output<typeof Announced>;
 
@@ -181,6 +183,11 @@ export const Progress = z.object({
   unready: z.record(z.string(), z.object({ owed: z.int(), reason: z.string() })).default({}),
   downSince: z.record(z.string(), z.number()).default({}),
   downSeconds: z.record(z.string(), z.number()).default({}),
+  /** The Jobs that have lost a pod, and the pods without a controller that were deleted. */
+  jobs: names,
+  unmanaged: names,
+  /** The claims whose volumes have left with their node, each with the workload of its pod; empty if that has none. */
+  volumes: z.record(z.string(), z.string()).default({}),
 });
 export type Progress = z.output<typeof Progress>;
 

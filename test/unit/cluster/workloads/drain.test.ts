@@ -147,6 +147,27 @@ describe('after a drain', () => {
     expect(recapAfter({ progress: first, pods: [serving, serving] })).toBe('Workloads: 1 moved, none interrupted');
   });
 
+  it('the recap names the Jobs and the pods without a controller that a drain has ended', () => {
+    const job = (name: string, labels = {}) => pod({ name, labels, owner: { kind: 'Job', name }, isBatch: true });
+    const { progress: after } = step({
+      nodes: [drained(1, 'drain/unmanaged-pods')],
+      pods: [job('report'), job('held', { app: 'web' }), pod({ name: 'bare', labels: {}, owner: undefined })],
+      budgets: [budget({ allowed: 0 })],
+    });
+    expect(recapAfter({ progress: after })).toBe(
+      'Workloads: 0 moved, 1 Job interrupted (shop/report), 1 pod deleted for good (shop/bare)',
+    );
+  });
+
+  it('the recap says that a workload stays down if its volume has left with its node', () => {
+    const announced = Announced.parse({ keeps: { [web]: 0 }, volumes: { 'shop/web-1': ['shop/data'] } });
+    const removal = { announced, afterwards: 'removed', controllers: [deployment(1)] } as const;
+    const evicted = step({ ...removal, pods: [pod()] }).progress;
+    expect(recapOf(settleStep(viewOf({ ...removal, progress: evicted, pods: [pending] })).progress, announced)).toBe(
+      'Workloads: 0 moved, 1 interrupted as announced (shop/web, stays down without its volume), 1 local volume gone with its node (shop/data)',
+    );
+  });
+
   it('the recap has the length of each interruption', () => {
     const down = settleStep(viewOf({ progress, pods: [starting] })).progress;
     const back = settleStep(viewOf({ progress: down, now: 1060, pods: [pod({ readySince: 1012 })] })).progress;

@@ -145,6 +145,21 @@ describe('the plan', () => {
     expect(judged(view).notices).toContain(`Will be interrupted, because ${reason}: shop/web`);
   });
 
+  it('names the local volumes that leave the cluster with a removed node', () => {
+    const view = {
+      ...one(),
+      pods: [pod({ claims: ['data', 'shared'] })],
+      volumes: [
+        { claim: 'shop/data', isShared: false, nodeTerms: onFirst },
+        { claim: 'shop/shared', isShared: true, nodeTerms: [] },
+      ],
+    };
+    const { notices, announced } = judged({ ...view, afterwards: 'removed' });
+    expect(announced.volumes).toEqual({ 'shop/web-1': ['shop/data'] });
+    expect(notices).toContainEqual(expect.stringMatching(/^Will leave the cluster for good.*: shop\/data$/));
+    expect(judged({ ...view, afterwards: 'cordoned' }).announced.volumes).toEqual({});
+  });
+
   it.each<[string, Partial<DrainView>, string]>([
     ['two replicas on one node', two(), 'Will move while other replicas serve'],
     [
