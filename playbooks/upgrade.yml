@@ -121,6 +121,7 @@
   rolling:
     when: *is_visited
     batch: [1, "{{ hlb_cluster.worker_batch }}"]
+    groups: "{{ hlb_cluster.worker_groups }}"
     zone: "{{ hlb_visit.zone }}"
   roles:
     - upgrade

@@ -89,6 +89,8 @@ export interface InventoryInput extends VaultInput {
 export interface InputOptions extends InventoryInput {
   readonly extraVars?: readonly string[];
   readonly allow?: readonly string[];
+  readonly pause?: string;
+  readonly pauseAfter?: string;
   readonly ansibleModules?: true;
   /** Of `hlb check`: no program or module of the project runs, and no vault is opened. */
   readonly untrusted?: true;

@@ -65,9 +65,12 @@ export interface RunContext {
   /** Ids of the tasks before the one that `--start-at-task` names. */
   readonly before: ReadonlySet<string>;
   /**
-   * Set when a rollout was stopped, by a guard (`refused`) or by failed hosts (`failed`). No other play begins then.
+   * Set when a rollout was stopped, by a guard (`refused`), by failed hosts (`failed`), or by the deadline or the operator's
+   * answer (`paused`). No other play begins then.
    */
-  halted: 'refused' | 'failed' | 'deadline' | undefined;
+  halted: 'refused' | 'failed' | 'paused' | undefined;
+  /** By the declaration of an operation, the hosts of its last batch, if a pause must precede its next batch. */
+  readonly owedPauses: Map<object, readonly string[]>;
   /** What the drains have done so far, in one line. */
   workloads?: string;
 }

@@ -4,8 +4,8 @@ import { printable } from '../core/printable.ts';
 import type { View } from '../report/view.ts';
 import type { System } from './system.ts';
 
-/** Asks the person at the terminal a question. Resolves to undefined if there is no terminal. */
-export type Ask = (question: string, echo: boolean) => Promise<string | undefined>;
+/** Asks the person at the terminal a question. Resolves to undefined if there is no terminal, or if `signal` withdraws it. */
+export type Ask = (question: string, echo: boolean, signal?: AbortSignal) => Promise<string | undefined>;
 
 /**
  * Creates a function that asks one question at a time. It writes to stderr, so that a report on stdout stays clean, and
@@ -13,12 +13,12 @@ export type Ask = (question: string, echo: boolean) => Promise<string | undefine
  */
 export function createAsk(system: System, view?: Pick<View, 'suspend' | 'resume'>): Ask {
   let last: Promise<unknown> = Promise.resolve();
-  return (question, echo) => {
+  return (question, echo, signal) => {
     const asked = last.then(async () => {
       if (!system.canAsk) return undefined;
       await view?.suspend();
       try {
-        return await readAnswer(system, printable(question), echo);
+        return signal?.aborted ? undefined : await readAnswer(system, printable(question), echo, signal);
       } finally {
         view?.resume();
       }
@@ -28,7 +28,12 @@ export function createAsk(system: System, view?: Pick<View, 'suspend' | 'resume'
   };
 }
 
-function readAnswer(system: System, question: string, echo: boolean): Promise<string | undefined> {
+function readAnswer(
+  system: System,
+  question: string,
+  echo: boolean,
+  signal?: AbortSignal,
+): Promise<string | undefined> {
   return new Promise((resolve) => {
     let muted = false;
     const output = new Writable({
@@ -37,7 +42,7 @@ function readAnswer(system: System, question: string, echo: boolean): Promise<st
         done();
       },
     });
-    const lines = createInterface({ input: system.input, output, terminal: true, historySize: 0 });
+    const lines = createInterface({ input: system.input, output, terminal: true, historySize: 0, signal });
     let answer: string | undefined;
     lines.question(question.endsWith(' ') ? question : `${question} `, (text) => {
       answer = text;
@@ -45,7 +50,7 @@ function readAnswer(system: System, question: string, echo: boolean): Promise<st
     });
     muted = !echo;
     lines.on('close', () => {
-      if (!echo) system.err.write('\n');
+      if (!echo || signal?.aborted) system.err.write('\n');
       resolve(answer);
     });
     // In raw mode, the terminal sends no signal for Ctrl-C.

@@ -5,6 +5,7 @@ import { addLimitOption, addLockOption, addReportOptions } from '../play/add-opt
 import { addReachOptions } from '../reach-options.ts';
 import { flagsOf, type Verb, verbs } from '../verbs/table.ts';
 import { addDeadlineOption } from './deadline.ts';
+import { addPauseOptions } from './pause.ts';
 
 const argumentTexts: Readonly<Record<NonNullable<Verb['argument']>, string>> = {
   '<hosts...>': 'names of hosts in the inventory',
@@ -36,6 +37,7 @@ export function addVerbs(program: Command, system: System, end: End): void {
         command.option('--reversible', 'upgrade only the control planes, in a way that --undo takes back'),
       );
     if (['upgrade', 'reboot', 'patch'].includes(verb.name)) addDeadlineOption(command, system.clock);
+    if (['upgrade', 'reboot', 'patch', 'restart'].includes(verb.name)) addPauseOptions(command);
     addAllowOption(command)
       .option('--dry-run', 'run the checks and show the plan; change nothing')
       .option('-y, --yes', 'answer yes to every question')

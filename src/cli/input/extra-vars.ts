@@ -8,6 +8,7 @@ import type { Variables } from '../../language/vars/term.ts';
 import { type CompiledVariables, joinVariables, variablesOf, variablesOfNode } from '../../language/vars/variables.ts';
 import type { YamlScalar } from '../../language/yaml/node.ts';
 import { parseYaml } from '../../language/yaml/parse.ts';
+import type { InputOptions } from '../option-values.ts';
 import { problem } from '../problem.ts';
 
 /**
@@ -25,12 +26,21 @@ export function readExtraVars(
   };
 }
 
-/** Adds each `--allow` as one more definition of the setting `allow`. */
-export function withAllowed(extra: CompiledVariables, entries: readonly string[] = []): CompiledVariables {
-  const parts = entries.map((text): Variables => {
-    const at = { source: { path: '--allow', text }, start: 0, end: text.length };
-    return new Map([['allow', { term: { kind: 'constant', value: text, at }, level: 'extra', origin: '--allow' }]]);
-  });
+/** Adds the options that define settings. Each `--allow` is one more definition of the setting `allow`. */
+export function withSettingOptions(
+  extra: CompiledVariables,
+  { allow = [], pause, pauseAfter }: Pick<InputOptions, 'allow' | 'pause' | 'pauseAfter'>,
+): CompiledVariables {
+  const define = (origin: string, name: string, text: string | undefined): Variables => {
+    if (text === undefined) return new Map();
+    const at = { source: { path: origin, text }, start: 0, end: text.length };
+    return new Map([[name, { term: { kind: 'constant', value: text, at }, level: 'extra', origin }]]);
+  };
+  const parts = [
+    ...allow.map((text) => define('--allow', 'allow', text)),
+    define('--pause', 'rollout_pause', pause),
+    define('--pause-after', 'rollout_pause_after', pauseAfter),
+  ];
   return { ...extra, variables: joinVariables([extra.variables, ...parts]) };
 }
 

@@ -15,7 +15,7 @@ import type { LoadOptions } from '../../project/playbook/loading.ts';
 import type { Playbook } from '../../project/playbook/tree.ts';
 import type { Variables } from '../../language/vars/term.ts';
 import { connectionSecrets } from './connection-secrets.ts';
-import { readExtraVars, withAllowed } from './extra-vars.ts';
+import { readExtraVars, withSettingOptions } from './extra-vars.ts';
 import { localFiles } from '../../system/files.ts';
 import { createModules, openBridge } from './modules.ts';
 import type { InputOptions, InventoryInput } from '../option-values.ts';
@@ -72,7 +72,7 @@ export async function loadInput(
   };
   const exists = (path: string): boolean => texts.has(path) || localFiles.exists(path);
   const files = openedFiles({ ...localFiles, readFile, exists }, decrypt, redactor);
-  const extra = withAllowed(readExtraVars(options.extraVars ?? [], files.readFile), options.allow);
+  const extra = withSettingOptions(readExtraVars(options.extraVars ?? [], files.readFile), options);
   const read = async () => {
     const found = await loadInventory({
       sources,

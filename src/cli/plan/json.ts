@@ -12,6 +12,7 @@ export function planJson(rollouts: readonly RolloutPreview[]): JsonObject {
 }
 
 function rolloutJson(rollout: RolloutPreview): JsonObject {
+  const { pause } = rollout;
   return {
     name: rollout.name,
     place: placeText(rollout.place),
@@ -19,6 +20,7 @@ function rolloutJson(rollout: RolloutPreview): JsonObject {
     asked: rollout.asked.map((batch) => [...batch]),
     guards: [...rollout.guards],
     max_failed: rollout.maxFailed,
+    ...(pause && { pause: pause.wait === 'confirm' ? pause.wait : pause.wait / 1000, pause_after: pause.after }),
     begin: rollout.begin.map(judgedJson),
     batches: rollout.batches.map((batch) => ({
       hosts: [...batch.hosts],

@@ -1,5 +1,6 @@
 import { getOrAdd } from '../../core/memo.ts';
 import type { Paint } from '../../core/paint.ts';
+import { waitText } from '../../core/pause.ts';
 import { placeText } from '../../core/source.ts';
 import { wrapped } from '../../core/wrapped.ts';
 import type { BlockingFailure } from '../../engine/rollout/blocking-failures.ts';
@@ -10,10 +11,16 @@ import { counted } from '../../report/counted.ts';
 /** Formats the preview of a rollout for a terminal. */
 export function planText(rollout: RolloutPreview, paint: Paint): readonly string[] {
   if (rollout.hosts.length === 0) return [`${paint('bold', `PLAN [${rollout.name}]`)}  no host has anything to do`];
+  const { pause } = rollout;
   const begin = rollout.begin.length === 0 ? [] : ['', 'before the first change', ...verdicts(rollout.begin, paint)];
   const lines = [
     `${paint('bold', `PLAN [${rollout.name}]`)}  ${counted(rollout.hosts.length, 'host')}  ${placeText(rollout.place)}`,
     `guards: ${rollout.guards.join(', ') || 'none, so only failed hosts would stop it'}; hosts that may fail: ${rollout.maxFailed}`,
+    ...(pause === undefined
+      ? []
+      : [
+          `pauses ${waitText(pause.wait)} after ${pause.after === 'each' ? 'each' : 'the first'} batch, if another one follows`,
+        ]),
     ...begin,
     ...rollout.batches.flatMap((batch, index) => ['', ...batchLines(batch, index, paint)]),
     '',

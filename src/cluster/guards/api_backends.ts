@@ -77,6 +77,15 @@ export default defineGuard({
     }
     return [...least].map(([node, live]) => ({ node, live }));
   },
+  working: (p, cluster, snapshot) => {
+    const observed = observedCluster(cluster, snapshot);
+    if (!observed.ok) return [];
+    const nodes = countedNodes(p, { cluster }, observed.value).filter(({ loaded }) => loaded !== 'unknown');
+    return [
+      ...[...observed.value.view.healthy].map((name) => `the API server of ${name}`),
+      ...nodes.map(({ name }) => `the balancer of ${name}`),
+    ];
+  },
   undo: (p, { cluster, snapshot, disruptions }, before) => {
     const [now, then] = [observedCluster(cluster, snapshot), observedCluster(cluster, before)];
     if (!now.ok) return refusal(`Cannot determine the cluster's topology from the inventory: ${now.error}`);

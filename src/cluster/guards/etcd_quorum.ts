@@ -3,7 +3,7 @@ import { hostQueries } from './availability/cluster-view.ts';
 import { needsDowntime, quorumOf, spareMembers } from '../etcd/quorum.ts';
 import { defineGuard, type GuardVerdict, type Situation } from '../../modules/contract/guard.ts';
 import { bool, int, withDefault } from '../../modules/contract/params.ts';
-import { type Observed, takenMachines } from './cluster/observed.ts';
+import { type Observed, observedCluster, takenMachines } from './cluster/observed.ts';
 import { overCluster } from './cluster/over-cluster.ts';
 import { downtimeHelp, refusal } from './cluster/refusal.ts';
 
@@ -20,6 +20,12 @@ export default defineGuard({
   examples: ['etcd_quorum', 'etcd_quorum:\n  accept_downtime: true'],
   params,
   ...overCluster<Params>({ ask: hostQueries, counts: ['etcd', 'node'], needsAll: () => false, judge: verdictOn }),
+  working: (_, cluster, snapshot) => {
+    const observed = observedCluster(cluster, snapshot);
+    const etcd = observed.ok ? observed.value.view.etcd : undefined;
+    if (etcd === undefined || etcd.kind === 'unknown') return [];
+    return etcd.members.filter(({ healthy }) => healthy).map(({ name }) => `the etcd member ${name}`);
+  },
 });
 
 function verdictOn(p: Params, situation: Situation, observed: Observed): GuardVerdict {

@@ -86,6 +86,10 @@ export default defineGuard({
           numbers,
         };
   },
+  working: (p, cluster, snapshot) =>
+    (nodesOf(p.from, cluster, snapshot) ?? [])
+      .filter(({ name, ready }) => ready && !p.ignore.includes(name))
+      .map(({ name }) => `the Node ${name}`),
   patience: (p) => p.patience,
 });
 

@@ -69,11 +69,11 @@ function unreadyNodes(view: RolloutView): readonly Work[] {
   const names = Object.entries(api.nodes.value)
     .filter(([name, { ready }]) => !ready && name !== first && !cluster.skipped_nodes.includes(name))
     .map(([name]) => name);
-  if (names.length < cluster.worker_batch) return [];
+  if (names.length < cluster.largest_worker_batch) return [];
   return [
     obstacle(
       'node/not-ready',
-      `No worker can be drained, because "worker_batch" allows ${cluster.worker_batch} to be unavailable, and these nodes are not ready: ${someOf(names)}`,
+      `No worker can be drained, because "worker_batch" allows ${cluster.largest_worker_batch} to be unavailable, and these nodes are not ready: ${someOf(names)}`,
       `Repair them. To upgrade the other nodes meanwhile, add "-e worker_batch=${names.length + 1}"`,
     ),
   ];

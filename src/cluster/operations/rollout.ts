@@ -5,6 +5,7 @@ import type { NodeModel } from '../model/settings/model.ts';
 import type { Answer, NodeState } from '../model/snapshot.ts';
 import type { Afterwards } from '../workloads/impact.ts';
 import { judgeDisruption, questionsFor } from './disruption.ts';
+import { pacingLines } from './pacing.ts';
 import { emptyPlan, type Plan, Visit } from './plan.ts';
 import type { Situation } from './planner.ts';
 
@@ -60,7 +61,17 @@ export function planRollout(situation: Situation, { nodes, workOn, findings = []
     onHost(node.name, [...hostObstacles(situation, node, needsBalancers), ...found]),
   );
   const all = [...findings, ...ofNodes, ...plan.findings];
-  return { ...plan, findings: [...leftStopped(situation, nodes, all), ...all] };
+  const pacing = pacingLines(
+    situation.cluster,
+    visited.map(({ node }) => node),
+    Math.max(1, steps.length),
+  );
+  return {
+    ...plan,
+    findings: [...leftStopped(situation, nodes, all), ...all],
+    report: [...plan.report, ...pacing],
+    impact: [...plan.impact, ...pacing],
+  };
 }
 
 function planNode({ survey, read }: Situation, node: NodeModel, workOn: Rollout['workOn']) {

@@ -58,7 +58,7 @@ export function createExitCode(options: {
       // A stopped rollout is not a success, even if its failure was rescued or it could not begin.
       if (halted === 'failed') return exitCodes.failed;
       if (refused) return exitCodes.refused;
-      return halted === 'deadline' || (options.pending && pending) ? exitCodes.pending : exitCodes.ok;
+      return halted === 'paused' || (options.pending && pending) ? exitCodes.pending : exitCodes.ok;
     },
   };
 }

@@ -66,6 +66,7 @@ export function createRunContext(options: RunOptions): RunContext {
     nextId: createIds(),
     before: options.startAtTask === undefined ? new Set() : tasksBefore(options.playbooks, options.startAtTask),
     halted: undefined,
+    owedPauses: new Map(),
   };
 }
 

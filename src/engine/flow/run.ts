@@ -6,6 +6,7 @@ import type { HostState } from '../host-state.ts';
 import { JournalError } from '../journal/journal.ts';
 import type { RunOptions } from '../options.ts';
 import { clearMarks } from './clear-marks.ts';
+import { findConfirmationWithoutTerminal } from './confirmations.ts';
 import { endInterims, interimsText } from './end-interims.ts';
 import { createExitCode } from './exit-code.ts';
 import { runPlay } from './play.ts';
@@ -55,7 +56,13 @@ export async function run(given: RunOptions, gate?: Gate, beforeClose?: BeforeCl
       emit({ type: 'warning', severity: 'error', at: clock.now(), message, place });
     cannotBegin = withoutPython.length > 0;
     endedEarly = cannotBegin;
-    const plays = cannotBegin ? [] : options.playbooks.flatMap((playbook) => playbook.plays);
+    const unanswerable = await findConfirmationWithoutTerminal(context);
+    if (unanswerable !== undefined) {
+      emit({ type: 'warning', severity: 'error', at: clock.now(), ...unanswerable });
+      context.halted = 'refused';
+    }
+    const plays =
+      cannotBegin || unanswerable !== undefined ? [] : options.playbooks.flatMap((playbook) => playbook.plays);
     for (let index = 0; ; index = nextPlay(context, plays, index)) {
       const play = plays[index];
       if (!options.signal.aborted) await gate?.(context, play);

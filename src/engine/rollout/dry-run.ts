@@ -1,6 +1,7 @@
 import { clusterOf } from '../../cluster/balancer/api-cluster.ts';
 import type { Assumption } from '../../core/assumption.ts';
 import type { Failure } from '../../core/failure.ts';
+import type { Pause } from '../../core/pause.ts';
 import { err, ok, type Result } from '../../core/result.ts';
 import type { Location } from '../../core/source.ts';
 import { apiServerAt } from '../../cluster/guards/availability/api-server.ts';
@@ -54,6 +55,7 @@ export interface RolloutPreview {
   readonly asked: readonly (readonly string[])[];
   readonly guards: readonly string[];
   readonly maxFailed: number;
+  readonly pause?: Pause | undefined;
   /** The verdicts before the first change, on all server lists that the rollout will load. */
   readonly begin: readonly Judged[];
   /** The batches up to the first refused one, which is included. */
@@ -106,6 +108,7 @@ export async function dryRunRollout(
     asked,
     guards: rolling.guards.map((guard) => guard.name),
     maxFailed: settings.value.maxFailed,
+    pause: settings.value.pause,
     begin,
     batches,
     refused: isRefused || batches.some((one) => one.refused),

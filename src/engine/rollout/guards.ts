@@ -68,6 +68,8 @@ export interface Guarding {
   readonly judgeUndo: (snapshot: Snapshot, before: Snapshot, host: string) => readonly Judged[];
   /** Returns the live API servers behind the balancer of every node that the guards see; empty if no guard counts them. */
   readonly backends: (snapshot: Snapshot) => readonly NodeBackends[];
+  /** Returns what works, for each guard in the order of the verdicts. */
+  readonly working: (snapshot: Snapshot) => readonly (readonly string[])[];
   /** Milliseconds that guards wait for a verdict to become a pass after a batch. */
   readonly patienceMs: number;
 }
@@ -154,6 +156,7 @@ function guardingOf(ready: readonly Ready[], whole: Cluster, batch: BatchContext
       });
     },
     backends: (snapshot) => counting?.guard.backends?.(counting.params, counting.cluster, snapshot) ?? [],
+    working: (snapshot) => ready.map(({ guard, params, cluster }) => guard.working?.(params, cluster, snapshot) ?? []),
     patienceMs:
       Math.max(0, ...ready.map(({ guard, params }) => guard.patience(params))) *
       1000 *

@@ -5,7 +5,6 @@ import { someOf } from '../../core/some-of.ts';
 import type { Block } from '../../project/playbook/tree.ts';
 import { hostShell } from '../connection/open-shell.ts';
 import type { Kept } from '../connection/shell.ts';
-import { sleepUnlessAborted } from '../connection/sleep.ts';
 import type { BatchContext, Inside } from '../context.ts';
 import { type HostState, isActive, isOut } from '../host-state.ts';
 import { refused } from '../failures.ts';
@@ -14,6 +13,7 @@ import { createGuarding } from './guards.ts';
 import { halt } from './halt.ts';
 import { forgetKept, leaveKept, rollBack } from '../task/rollback.ts';
 import { smallBatch } from './largest-allowed-batch.ts';
+import { createPauses, missingTerminal, type PauseEnd } from './pause.ts';
 import { createProbe } from './probe.ts';
 import { dueHosts, type RolloutSettings, rolloutSettings } from './settings.ts';
 import { createWatch, type Watch } from './watch.ts';
@@ -66,6 +66,8 @@ export async function runRollout(
   }
   const settings = await rolloutSettings(rolling, [first, ...others], batch);
   if (!settings.ok) return settings;
+  const unanswerable = missingTerminal(rolling, settings.value.pause, batch.play.run.options);
+  if (unanswerable !== undefined) return err(refused(unanswerable, rolling.at));
   const guarding = await createGuarding(rolling, [first, ...others], batch);
   if (!guarding.ok) return err(refused(guarding.error, rolling.at));
   const probe = rolling.guards.length === 0 ? undefined : await createProbe(guarding.value.cluster, due.value, batch);
@@ -90,7 +92,8 @@ async function runBatches(
   runBatch: (hosts: readonly HostState[]) => Promise<void>,
 ): Promise<void> {
   const { options } = batch.play.run;
-  const { maxFailed, pauseMs } = settings;
+  const { maxFailed } = settings;
+  const pauses = createPauses(rolling, settings.pause, watch, batch);
   const pending = [...settings.batches];
   let failed = 0;
   let most = hosts.length;
@@ -98,13 +101,13 @@ async function runBatches(
     const wanted = (pending.shift() ?? []).filter(isActive);
     if (options.signal.aborted || (wanted.length === 0 && pending.length === 0)) return;
     if (wanted.length === 0) continue;
+    const remaining = (): readonly HostState[] => [wanted, ...pending].flat();
+    const paused = await pauses.before(wanted, remaining);
+    if (paused !== 'over') return stopEarly(paused, remaining(), hosts, batch);
     const allowed = await watch.before(wanted.slice(0, most), done === 0);
     if (allowed === undefined) return;
-    if (options.deadline !== undefined && options.clock.now() >= options.deadline && !options.check) {
-      const message = `The deadline has passed. Not begun: ${someOf([wanted, ...pending].flat().map((host) => host.name))}`;
-      options.emit({ type: 'warning', at: options.clock.now(), message });
-      return halt('deadline', hosts, batch);
-    }
+    if (options.deadline !== undefined && options.clock.now() >= options.deadline && !options.check)
+      return stopEarly('deadline', remaining(), hosts, batch);
     const some = wanted.slice(0, allowed.size);
     // If guards allow few of many hosts, predicting all the others again for each batch would take quadratic time.
     most = Math.max(allowed.note === undefined ? Math.min(2 * most, hosts.length) : 2 * allowed.size, smallBatch);
@@ -134,8 +137,26 @@ async function runBatches(
       return;
     }
     await changes.accept();
-    if (pauseMs > 0 && pending.length > 0) await sleepUnlessAborted(options.clock, pauseMs, options.signal);
+    pauses.after(some);
   }
+}
+
+/** Ends the run between two batches. */
+function stopEarly(
+  why: Exclude<PauseEnd, 'over'>,
+  remaining: readonly HostState[],
+  hosts: readonly HostState[],
+  batch: BatchContext,
+): void {
+  const { clock, emit } = batch.play.run.options;
+  const reason = {
+    deadline: 'The deadline allows no further batch',
+    declined: 'The next batch was not confirmed',
+    stopped: 'The rollout has stopped in its pause',
+  }[why];
+  const message = `${reason}. Not begun: ${someOf(remaining.map(({ name }) => name))}`;
+  emit({ type: 'warning', at: clock.now(), message });
+  if (why !== 'stopped') halt('paused', hosts, batch);
 }
 
 function reportBatch(

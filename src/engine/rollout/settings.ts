@@ -1,4 +1,5 @@
 import type { Failure } from '../../core/failure.ts';
+import { expectedWait, type Pause, pausePoints, waitOf } from '../../core/pause.ts';
 import { err, ok, type Result } from '../../core/result.ts';
 import type { Location } from '../../core/source.ts';
 import { isList, type Json, toJson, type Value } from '../../core/value.ts';
@@ -8,23 +9,24 @@ import type { Term } from '../../language/vars/term.ts';
 import type { BatchContext } from '../context.ts';
 import { awaitsHandlers, type HostState } from '../host-state.ts';
 import { differing, type SomeHosts } from '../play/same-for-all.ts';
-import { batchesOf } from '../play/serial.ts';
 import { refused, templateFailure } from '../failures.ts';
 import { holds } from '../task/conditions.ts';
 import { optional } from '../task/keyword.ts';
 import { answererFor } from '../controller/answerer.ts';
 import { createAnswers } from '../controller/ask.ts';
 import { environmentOf } from '../variables/variables.ts';
+import { type Batches, batchesByGroup, isSize } from './batches.ts';
 import type { Rollout } from './find-rollouts.ts';
 import { spreadBatches, withinZones } from './spread.ts';
 
 /** The evaluated settings of a rollout. */
 export interface RolloutSettings {
   /** The requested batches; guards may make them smaller. */
-  readonly batches: readonly (readonly HostState[])[];
+  readonly batches: Batches;
   /** The number of hosts that may fail during the whole rollout. */
   readonly maxFailed: number;
-  readonly pauseMs: number;
+  /** Undefined if the rollout does not pause. */
+  readonly pause: Pause | undefined;
 }
 
 const hasInclude = (entries: readonly Entry[]): boolean =>
@@ -71,7 +73,9 @@ export async function rolloutSettings(
   for (const [keyword, term] of [
     ...rolling.batch.map((size) => ['batch', size] as const),
     ['max_failed', rolling.maxFailed] as const,
+    ['groups', rolling.groups] as const,
     ['pause', rolling.pause] as const,
+    ['pause_after', rolling.pauseAfter] as const,
   ]) {
     const differs =
       term === undefined ? ok(undefined) : await differing(term, hosts, (host) => jsonOf(term, host, batch, rolling));
@@ -94,20 +98,23 @@ export async function rolloutSettings(
     if (bad !== undefined) return fail(term.at, 'batch', 'at least one host, or a percentage', bad);
     sizes.push(...some);
   }
-  const asked = batchesOf(hosts, sizes.length === 0 ? [1n] : sizes);
-  if (!asked.ok) return err(refused(asked.error, rolling.at));
-  const batches = await byZone(asked.value, batch, rolling);
-  if (!batches.ok) return batches;
+  const groups = await read(rolling.groups);
+  if (!groups.ok) return groups;
+  const asked = batchesByGroup(hosts, sizes, groups.value ?? [], batch.play.run.inventory);
+  if (!asked.ok) return err(refused(asked.error, rolling.groups?.at ?? rolling.at));
+  const batches: Batches[] = [];
+  for (const ofGroup of asked.value) {
+    const zoned = await byZone(ofGroup, batch, rolling);
+    if (!zoned.ok) return zoned;
+    batches.push(zoned.value);
+  }
   const most = await read(rolling.maxFailed);
   if (!most.ok) return most;
   const maxFailed = countOf(most.value ?? 0n, hosts.length);
   if (maxFailed === undefined)
     return fail(rolling.maxFailed?.at ?? rolling.at, 'max_failed', 'a number of hosts, or a percentage', most.value);
-  const pause = await read(rolling.pause);
+  const pause = await pauseOf(rolling, first, batch);
   if (!pause.ok) return pause;
-  const pauseMs = durationMs(pause.value ?? 0n);
-  if (pauseMs === undefined)
-    return fail(rolling.pause?.at ?? rolling.at, 'pause', 'seconds, or a text such as "5s"', pause.value);
   const zones = new Map<HostState, string>();
   for (const host of rolling.spread === undefined ? [] : hosts) {
     const name = await read(rolling.spread, host);
@@ -115,14 +122,32 @@ export async function rolloutSettings(
     const zone = typeof name.value === 'string' ? zoneOf(name.value, host, batch, rolling) : undefined;
     if (zone !== undefined) zones.set(host, zone);
   }
-  return ok({ batches: spreadBatches(batches.value, (host) => zones.get(host)), maxFailed, pauseMs });
+  return ok({ batches: spreadBatches(batches.flat(), (host) => zones.get(host)), maxFailed, pause: pause.value });
 }
 
-async function byZone(
-  batches: RolloutSettings['batches'],
-  batch: BatchContext,
+/** Returns the pause of a rollout. That of its operation overrides its own, unless its own asks for a confirmation. */
+export async function pauseOf(
   rolling: Rolling,
-): Promise<Result<RolloutSettings['batches'], Failure>> {
+  host: HostState,
+  batch: BatchContext,
+): Promise<Result<Pause | undefined, Failure>> {
+  const read = async ({ pause, pauseAfter }: Pick<Rolling, 'pause' | 'pauseAfter'>) => {
+    const [time, point] = [await valueOf(pause, host, batch, rolling), await valueOf(pauseAfter, host, batch, rolling)];
+    if (!time.ok) return time;
+    if (!point.ok) return point;
+    const wait = waitOf(toText(time.value ?? 0n));
+    if (wait === undefined) return fail(pause?.at ?? rolling.at, 'pause', expectedWait, time.value);
+    const after = pausePoints.find((one) => one === (point.value ?? 'each'));
+    if (after === undefined) return fail(pauseAfter?.at ?? rolling.at, 'pause_after', 'each or first', point.value);
+    return ok(wait === 0 ? undefined : { wait, after });
+  };
+  const own = await read(rolling);
+  if (!own.ok || own.value?.wait === 'confirm') return own;
+  const ofOperation = await read(rolling.operationPause ?? {});
+  return ofOperation.ok && ofOperation.value === undefined ? own : ofOperation;
+}
+
+async function byZone(batches: Batches, batch: BatchContext, rolling: Rolling): Promise<Result<Batches, Failure>> {
   if (rolling.zone === undefined) return ok(batches);
   const zones = new Map<HostState, string>();
   for (const host of batches.flat()) {
@@ -173,17 +198,6 @@ function fail(
   return err(refused(`Expected "${keyword}" of rolling to be ${expected}, found ${shown}`, at));
 }
 
-/**
- * Returns whether a batch size is valid. `0` and `0%` are errors here, although Ansible treats `serial: 0` as all
- * hosts.
- */
-function isSize(size: Value): boolean {
-  if (typeof size === 'bigint') return size >= 1n;
-  if (typeof size !== 'string') return false;
-  const percent = /^\s*(\d+(?:\.\d+)?)\s*%\s*$/.exec(size)?.[1];
-  return percent === undefined ? /^\s*0*[1-9]\d*\s*$/.test(size) : Number(percent) > 0;
-}
-
 /** Converts a value to a number of hosts. Rounds percentages down, so that no more hosts may fail than requested. */
 function countOf(value: Value, total: number): number | undefined {
   const text =
@@ -191,13 +205,4 @@ function countOf(value: Value, total: number): number | undefined {
   const percent = /^(\d+(?:\.\d+)?)\s*%$/.exec(text)?.[1];
   if (percent !== undefined) return Math.floor((total * Number(percent)) / 100);
   return /^\d+$/.test(text) ? Number(text) : undefined;
-}
-
-/** Converts `5s`, `2m`, `500ms` or a number of seconds to milliseconds; undefined if the value is invalid. */
-export function durationMs(value: Value): number | undefined {
-  const text = typeof value === 'bigint' || typeof value === 'number' ? String(value) : value;
-  const match = typeof text === 'string' ? /^\s*(\d+(?:\.\d+)?)\s*(ms|s|m|h)?\s*$/.exec(text) : null;
-  if (match === null) return undefined;
-  const factor = { ms: 1, s: 1000, m: 60_000, h: 3_600_000 }[match[2] ?? 's'] ?? 1000;
-  return Number(match[1]) * factor;
 }

@@ -1,3 +1,5 @@
+import { once } from 'node:events';
+import { someOf } from '../../core/some-of.ts';
 import type { Disruption, Snapshot } from '../../modules/contract/guard.ts';
 import { sleepUnlessAborted } from '../connection/sleep.ts';
 import type { BatchContext } from '../context.ts';
@@ -25,6 +27,8 @@ import { createBackendsReporter } from './report-backends.ts';
 const observeAgainMs = 1000;
 /** Milliseconds after which a snapshot is taken again for the next verdict. */
 const recentMs = 1000;
+/** Milliseconds between two snapshots during a pause, and for which a fault must last to stop the rollout then. */
+const inPause = { observeAgainMs: 2000, toleranceMs: 10_000 };
 
 interface Allowed {
   /** The number of hosts that may run now, counted from the start of the requested batch. */
@@ -49,6 +53,11 @@ export interface Watch {
   readonly during: (busy: readonly string[], work: () => Promise<void>) => Promise<void>;
   /** Waits until all guards pass after a batch, and then the probe. Returns false if they refuse the next one. */
   readonly after: (isLast: boolean) => Promise<boolean>;
+  /**
+   * Watches the cluster after the batch of the hosts `done`, until `over` is aborted. Returns false as soon as a guard
+   * refuses, or something that worked after that batch has stopped working.
+   */
+  readonly hold: (done: readonly string[], over: AbortSignal) => Promise<boolean>;
   /** Returns the hosts of the last batch whose changes must not be undone, each with the reason. */
   readonly back: (names: readonly string[]) => Promise<ReadonlyMap<string, string>>;
 }
@@ -60,13 +69,17 @@ export function createWatch(
   guarding: Guarding,
   probe: Probe | undefined,
 ): Watch {
-  const { clock, emit, signal, check } = batch.play.run.options;
+  const { clock, emit, signal, check, timeoutFactor = 1 } = batch.play.run.options;
   if (rolling.guards.length === 0) {
     return {
       begin: async () => true,
       before: async (wanted) => ({ size: wanted.length }),
       during: (_, work) => work(),
       after: async () => true,
+      hold: async (_, over) => {
+        if (!over.aborted) await once(over, 'abort');
+        return true;
+      },
       back: async () => new Map(),
     };
   }
@@ -105,8 +118,9 @@ export function createWatch(
   /** Asks until all verdicts pass, and returns them. Ends the run if the patience of the guards is over before that. */
   const passing = async (
     ask: (isFinal: boolean) => Promise<readonly Judged[]>,
+    patienceMs = guarding.patienceMs,
   ): Promise<readonly Judged[] | undefined> => {
-    const until = clock.monotonic() + guarding.patienceMs;
+    const until = clock.monotonic() + patienceMs;
     for (;;) {
       const isFinal = clock.monotonic() >= until;
       const judged = await ask(isFinal);
@@ -127,8 +141,10 @@ export function createWatch(
   };
   /** The guards as they see the current batch. */
   let near = guarding;
+  let latest: Snapshot = new Map();
   const observe = async (): Promise<Snapshot> => {
     const snapshot = await near.observe();
+    latest = snapshot;
     backends.seen(near.backends(snapshot));
     if (near === guarding) whole = { snapshot, at: clock.monotonic() };
     return snapshot;
@@ -224,6 +240,25 @@ export function createWatch(
         }),
       );
     },
+    hold: async (done, over) => {
+      near = guarding.around(withHosts(done, new Map()), whole.snapshot);
+      await probe?.before(done, new Map(), false);
+      const disruptions = disruptionBy([...lingering.keys()], lingering);
+      const withLosses = trackLosses(near, latest);
+      const ask = async (isFinal: boolean): Promise<readonly Judged[]> => {
+        const snapshot = await observe();
+        const judged = withLosses(near.judge(snapshot, disruptions, 'after'), snapshot);
+        return probe === undefined || refusing(judged).length > 0 ? judged : [...judged, await probe.after(isFinal)];
+      };
+      for (let isLast = false; !isLast && !signal.aborted; ) {
+        isLast = over.aborted;
+        const judged = await passing(ask, Math.min(guarding.patienceMs, inPause.toleranceMs * timeoutFactor));
+        if (judged === undefined) return false;
+        if (awaited.size > 0) report(judged);
+        await sleepUnlessAborted(clock, inPause.observeAgainMs, over);
+      }
+      return true;
+    },
     during: (busy, work) => backends.during(near.sample(busy), work),
     after: async (isLast) => {
       if (check) return true;
@@ -239,6 +274,28 @@ export function createWatch(
       if (probed !== undefined && awaited.size > 0) report(probed);
       return probed !== undefined;
     },
+  };
+}
+
+/**
+ * Returns a function that turns the pass of a guard into a refusal, if something that worked in an earlier snapshot does not
+ * work in this one. A guard alone would pass while the cluster has a reserve, although the last batch may have broken.
+ */
+function trackLosses(
+  guarding: Guarding,
+  first: Snapshot,
+): (judged: readonly Judged[], snapshot: Snapshot) => readonly Judged[] {
+  const worked = guarding.working(first).map((parts) => new Set(parts));
+  return (judged, snapshot) => {
+    const working = guarding.working(snapshot);
+    return judged.map((one, at) => {
+      const now = new Set(working[at]);
+      const lost = [...(worked[at] ?? [])].filter((part) => !now.has(part));
+      worked[at] = new Set([...lost, ...now]);
+      if (lost.length === 0 || one.verdict === 'refuse') return one;
+      const message = `The cluster has degraded during the pause. No longer ready: ${someOf(lost)}`;
+      return { guard: one.guard, verdict: 'refuse', message, numbers: { lost } };
+    });
   };
 }
 

@@ -128,6 +128,11 @@ export interface GuardDefinition<Params> {
    */
   backends?(params: Params, cluster: Cluster, snapshot: Snapshot): readonly NodeBackends[];
   /**
+   * Names the parts of the cluster that work, such as `the API server of cp1`. A rollout stops if one of them fails during
+   * a pause, even if the verdict is still a pass.
+   */
+  working?(params: Params, cluster: Cluster, snapshot: Snapshot): readonly string[];
+  /**
    * Returns how many seconds the guard may take to pass again after a batch, while servers start and nodes become
    * ready.
    */

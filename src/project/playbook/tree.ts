@@ -356,6 +356,10 @@ export interface Rolling {
   readonly spread?: Term;
   readonly maxFailed?: Term;
   readonly guards: readonly { readonly name: string; readonly args: Term | undefined; readonly at: Location }[];
+  readonly groups?: Term;
   readonly pause?: Term;
+  readonly pauseAfter?: Term;
+  /** The pause of the cluster's settings, in the outermost rollouts of an operation that stops nodes. */
+  readonly operationPause?: Pick<Rolling, 'pause' | 'pauseAfter'>;
   readonly onFailure: 'stop' | 'rollback';
 }

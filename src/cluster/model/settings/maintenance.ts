@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { expectedWait, pausePoints, waitOf } from '../../../core/pause.ts';
 import { bool, factor, filledText, integer, text, textLike } from './types.ts';
 import { nextRun, setting } from './setting.ts';
 
@@ -10,16 +11,34 @@ const condition = z.strictObject({
   values: z.array(filledText).min(1),
 });
 
+const batchSize = textLike(/^([1-9]\d*|([1-9]\d?|100)%)$/, 'a number of workers, or a percentage such as 10%');
+
+const workerGroups = z
+  .array(z.strictObject({ group: filledText, batch: batchSize.optional() }, 'a mapping such as {group: db, batch: 1}'))
+  .refine((all) => new Set(all.map(({ group }) => group)).size === all.length, 'each group only once');
+
 export const maintenance = {
   ofCluster: {
-    worker_batch: setting(
-      textLike(/^([1-9]\d*|([1-9]\d?|100)%)$/, 'a number of workers, or a percentage such as 10%').default('10%'),
-      {
-        description:
-          'How many workers maintenance takes at once after the first one: a number, or a percentage of all workers. A batch stays inside one zone.',
-        change: nextRun,
-      },
-    ),
+    worker_batch: setting(batchSize.default('10%'), {
+      description:
+        'How many workers maintenance takes at once after the first one: a number, or a percentage of all workers. A batch stays inside one zone.',
+      change: nextRun,
+    }),
+    worker_groups: setting(workerGroups.default([]), {
+      description:
+        'The order in which maintenance takes the workers, as in [{group: canary}, {group: workers}, {group: db, batch: 1}]. A worker counts in its first listed "group" of the inventory. "workers" stands for all others, which otherwise come last. "batch" replaces "worker_batch" for the group; a percentage is that of the group.',
+      change: nextRun,
+    }),
+    rollout_pause: setting(text.refine((given) => waitOf(given) !== undefined, `${expectedWait},`).default('0'), {
+      description:
+        'How long an upgrade, a reboot or other maintenance pauses between batches of nodes: a time such as 10m, or "confirm" to ask in the terminal. The rollout stops if the cluster degrades meanwhile. The option --pause overrides it.',
+      change: nextRun,
+    }),
+    rollout_pause_after: setting(z.enum(pausePoints).default('each'), {
+      description:
+        'Whether "rollout_pause" follows each batch, or only the first control plane and the first worker. The option --pause-after overrides it.',
+      change: nextRun,
+    }),
     drain_surge: setting(bool.default(false), {
       description:
         'Whether a Deployment with one replica gets its new pod ready before a drain evicts the old one. Its annotation "hlb/surge" overrides this.',

@@ -44,6 +44,11 @@ export const ClusterModel = z.object({
   workers: names,
   /** As a number of workers. */
   worker_batch: z.int().default(1),
+  /** The groups that have workers, as `groups` of a rollout takes them; empty without the setting. */
+  worker_groups: z.array(z.object({ group: z.string(), batch: z.int() })).default([]),
+  workers_by_group: z.record(z.string(), names).default({}),
+  /** The largest of `worker_batch` and the batches of the groups. */
+  largest_worker_batch: z.int().default(1),
   /** The hosts that run a balancer, without skipped ones. */
   balancer_hosts: names,
   /** The hosts that entries of `allow` name, by code. */

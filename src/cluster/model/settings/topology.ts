@@ -1,6 +1,7 @@
 import { basename, dirname, extname, resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { endpointText } from '../../../core/address.ts';
+import { inGroups, otherHosts } from '../../../core/in-groups.ts';
 import { backupFolders, defaultKeyFile, fromInventory } from '../backup-places.ts';
 import type { Placement } from '../balancer-layout.ts';
 import { fullImageName } from '../image-name.ts';
@@ -79,7 +80,7 @@ export function clusterModel(described: DescribedCluster): ClusterModel {
       retiring: isRetiring(host),
     })),
     workers: workers.map((host) => host.name),
-    worker_batch: countOf(settings.worker_batch, workers.length),
+    ...workerBatchesOf(described),
     balancer_hosts: [...new Set(withBalancer.map((host) => host.name))].filter((one) => !skipped.includes(one)),
     allowed,
     accept_downtime: controlPlanes.some((host) => allowedOn(host, allowed).includes('api/downtime')),
@@ -91,6 +92,25 @@ export function clusterModel(described: DescribedCluster): ClusterModel {
     common_kubelet_config: commonKubeletConfig(nodes),
     patterns: patternsOf(described, skipped),
     places: described.places,
+  };
+}
+
+/** Sorts the workers into `worker_groups`, and converts the sizes of batches to numbers of workers. */
+function workerBatchesOf({ settings, workers }: DescribedCluster) {
+  const usual = countOf(settings.worker_batch, workers.length);
+  const listed = settings.worker_groups.map((one) =>
+    one.group === clusterGroups.workers ? { ...one, group: otherHosts } : one,
+  );
+  const groups = listed.length === 0 ? [] : inGroups(workers, listed, (host) => host.groups);
+  const sized = groups.map(({ group, entry, hosts }) => ({
+    group,
+    batch: entry?.batch === undefined ? usual : countOf(entry.batch, hosts.length),
+  }));
+  return {
+    worker_batch: usual,
+    worker_groups: sized,
+    workers_by_group: Object.fromEntries(groups.map(({ group, hosts }) => [group, hosts.map(({ name }) => name)])),
+    largest_worker_batch: Math.max(usual, ...sized.map(({ batch }) => batch)),
   };
 }
 

@@ -16,6 +16,7 @@ import {
 import { factor } from '../../../cluster/model/settings/types.ts';
 import type { Diagnostic } from '../../../core/diagnostic.ts';
 import { addTo } from '../../../core/lists-by-key.ts';
+import { didYouMean } from '../../../core/suggest.ts';
 import type { Request } from '../../../language/expr/api.ts';
 import type { Term, Variables } from '../../../language/vars/term.ts';
 import { inventoryFile, layersOutsidePlays, type Surroundings } from '../host-scope.ts';
@@ -87,7 +88,11 @@ export function readCluster(inventory: Inventory, around: Surroundings, isPartia
     workers,
     balancers,
   });
-  const conflicts = [...settingConflicts(model), ...sharedNodes([...controlPlanes, ...workers])];
+  const conflicts = [
+    ...settingConflicts(model),
+    ...sharedNodes([...controlPlanes, ...workers]),
+    ...unknownGroups(parsed.value, inventory),
+  ];
   // A wrong setting has its default, which may conflict with the others.
   if (found.diagnostics.every(isOfClosedVault))
     report(
@@ -132,6 +137,21 @@ function sharedNodes(hosts: readonly DescribedHost[]): readonly SettingProblem[]
       message: `${names.join(', ')}: these hosts would share the Node "${node}"`,
       help: 'Correct "node_name" of these hosts in the inventory',
     }));
+}
+
+function unknownGroups({ worker_groups }: ClusterSettings, { groups }: Inventory): readonly SettingProblem[] {
+  return worker_groups.flatMap(({ group }, index): readonly SettingProblem[] =>
+    groups.has(group) || group === clusterGroups.workers
+      ? []
+      : [
+          {
+            code: 'cluster/bad-value',
+            path: ['worker_groups', index, 'group'],
+            message: `Expected a group of the inventory in "worker_groups", found "${group}"`,
+            help: didYouMean(group, [...groups.keys()]) ?? '"hlb inventory" lists the groups',
+          },
+        ],
+  );
 }
 
 const Allow = HostSettings.pick({ allow: true });

@@ -37,6 +37,17 @@ function rolloutsIn(entries: readonly Entry[]): Rolling[] {
   );
 }
 
-function termsOf({ batch, zone, spread, maxFailed, pause, guards }: Rolling): readonly (Term | undefined)[] {
-  return [...batch, zone, spread, maxFailed, pause, ...guards.map(({ args }) => args)];
+function termsOf(rolling: Rolling): readonly (Term | undefined)[] {
+  const { batch, groups, zone, spread, maxFailed, pause, pauseAfter, operationPause, guards } = rolling;
+  return [
+    ...batch,
+    groups,
+    zone,
+    spread,
+    maxFailed,
+    pause,
+    pauseAfter,
+    operationPause?.pause,
+    ...guards.map(({ args }) => args),
+  ];
 }

@@ -18,7 +18,7 @@ import type { DeclaredOperation, Entry, Play, Rolling } from '../tree.ts';
 import { readVarsSchema } from './arguments/argument-spec.ts';
 import { withDrains } from './drains.ts';
 import { checkNames, fieldsOf } from './fields.ts';
-import { readGuards } from './rolling.ts';
+import { readGuards, readRolling } from './rolling.ts';
 import { namesOf, operationKeys } from './structures.ts';
 import { literalBoolean, literalText, literalTexts, literalWord, wrongType } from './values.ts';
 
@@ -52,7 +52,13 @@ export function withOperation(
     const isOwn = play.at.source === item.at.source;
     const gatherFacts = play.gatherFacts ?? (isOwn ? { kind: 'constant', value: false, at: item.at } : undefined);
     return isStep(play)
-      ? { declared: own, ...withGuards(loading, play, own), operation, varsSchema, gatherFacts }
+      ? {
+          declared: own,
+          ...withPauses(loading, withGuards(loading, play, own), own),
+          operation,
+          varsSchema,
+          gatherFacts,
+        }
       : play;
   });
 }
@@ -100,7 +106,7 @@ const guardsOfApi = `
 - api_backends: {allow_unknown: "{{ hlb_cluster.skipped_hosts }}", accept_downtime: "{{ hlb_cluster.accept_downtime }}"}
 - etcd_quorum: {accept_downtime: "{{ hlb_cluster.accept_downtime }}"}`;
 const guardOfWorkers = `
-- nodes_ready: {max_unavailable: "{{ hlb_cluster.worker_batch }}", ignore: "{{ hlb_cluster.skipped_nodes }}"}`;
+- nodes_ready: {max_unavailable: "{{ hlb_cluster.largest_worker_batch }}", ignore: "{{ hlb_cluster.skipped_nodes }}"}`;
 
 function withGuards(loading: Loading, play: Play, { name, stops }: DeclaredOperation): Play {
   if (stops === undefined) return play;
@@ -116,4 +122,25 @@ function withGuards(loading: Loading, play: Play, { name, stops }: DeclaredOpera
   const inside = (entries: readonly Entry[]): readonly Entry[] =>
     entries.map((one) => (one.kind === 'block' ? { ...guarded(one), entries: inside(one.entries) } : one));
   return { ...guarded(play), sections: play.sections.map((one) => ({ ...one, entries: inside(one.entries) })) };
+}
+
+const pauseOfSettings = `
+pause: "{{ hlb_cluster.rollout_pause }}"
+pause_after: "{{ hlb_cluster.rollout_pause_after }}"`;
+
+/** Gives the pause of the settings to the outermost rollouts. An imported operation has decided that for itself. */
+function withPauses(loading: Loading, play: Play, { name, stops }: DeclaredOperation): Play {
+  if (stops === undefined || play.declared !== undefined) return play;
+  const { root } = parseYaml({ path: `(the pause of ${name})`, text: pauseOfSettings });
+  const operationPause = root && readRolling(loading, root).rolling;
+  if (operationPause === undefined) return play;
+  if (play.rolling !== undefined) return { ...play, rolling: { ...play.rolling, operationPause } };
+  const inside = (entries: readonly Entry[]): readonly Entry[] =>
+    entries.map((one) => {
+      if (one.kind !== 'block') return one;
+      return one.rolling === undefined
+        ? { ...one, entries: inside(one.entries) }
+        : { ...one, rolling: { ...one.rolling, operationPause } };
+    });
+  return { ...play, sections: play.sections.map((one) => ({ ...one, entries: inside(one.entries) })) };
 }

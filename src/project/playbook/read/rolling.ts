@@ -1,3 +1,4 @@
+import { expectedWait, pausePoints, waitOf } from '../../../core/pause.ts';
 import type { Location } from '../../../core/source.ts';
 import { didYouMean } from '../../../core/suggest.ts';
 import type { Term } from '../../../language/vars/term.ts';
@@ -9,7 +10,16 @@ import { rawArguments } from './arguments/raw-arguments.ts';
 import { namesOf, rollingKeys } from './structures.ts';
 import { isNothing, isTemplated, readTerm } from './text.ts';
 import type { Rolling } from '../tree.ts';
-import { conditions, literalText, literalWord, numberTerm, scalarText, textTerm, wrongType } from './values.ts';
+import {
+  conditions,
+  literalText,
+  literalWord,
+  numberTerm,
+  scalarText,
+  textTerm,
+  wordTerm,
+  wrongType,
+} from './values.ts';
 
 /** Reads `rolling:` of a play, role or block. The result can be spread into the entry that has it. */
 export function readRolling(loading: Loading, node: YamlNode): { readonly rolling?: Rolling } {
@@ -26,6 +36,15 @@ export function readRolling(loading: Loading, node: YamlNode): { readonly rollin
   const spread = get('spread', (found) => textTerm(loading, found, 'spread'));
   const maxFailed = get('max_failed', (found) => failuresTerm(loading, found));
   const pause = get('pause', (found) => durationTerm(loading, found));
+  const pauseAfter = get('pause_after', (found) => wordTerm(loading, found, 'pause_after', pausePoints));
+  if (pauseAfter !== undefined && fields.get('pause') === undefined)
+    loading.report.error(
+      'playbook/bad-limit',
+      pauseAfter.at,
+      'pause_after has no effect without pause',
+      'Add "pause: confirm", or a time such as "pause: 10m"',
+    );
+  const groups = get('groups', (found) => groupsTerm(loading, found));
   return {
     rolling: {
       at: node.at,
@@ -35,7 +54,9 @@ export function readRolling(loading: Loading, node: YamlNode): { readonly rollin
       ...(spread === undefined ? {} : { spread }),
       ...(maxFailed === undefined ? {} : { maxFailed }),
       guards: get('guard', (found) => readGuards(loading, found)) ?? [],
+      ...(groups === undefined ? {} : { groups }),
       ...(pause === undefined ? {} : { pause }),
+      ...(pauseAfter === undefined ? {} : { pauseAfter }),
       onFailure:
         get('on_failure', (found) => literalWord(loading, found, 'on_failure', ['stop', 'rollback'])) ?? 'stop',
     },
@@ -85,11 +106,25 @@ function failuresTerm(loading: Loading, node: YamlNode): Term | undefined {
   return undefined;
 }
 
-/** Reads a duration: seconds, or a string such as `5s` or `2m`. */
+/** Reads a list of groups, each with an optional batch size. */
+function groupsTerm(loading: Loading, node: YamlNode): Term | undefined {
+  const expected = 'a list such as [{group: db, batch: 1}]';
+  if (node.kind !== 'sequence')
+    return isTemplated(node) ? readTerm(loading, node) : wrongType(loading, node, 'groups', expected);
+  for (const item of node.items) {
+    const fields =
+      item.kind === 'mapping' ? checkNames(loading, fieldsOf(item), 'groups', ['group', 'batch']) : undefined;
+    if (fields?.get('group') !== undefined) readBatch(loading, fields, 'batch');
+    else if (!isTemplated(item)) wrongType(loading, item, 'groups', expected);
+  }
+  return readTerm(loading, node);
+}
+
+/** Reads a pause: `confirm`, seconds, or a string such as `5s` or `2m`. */
 function durationTerm(loading: Loading, node: YamlNode): Term | undefined {
   if (node.kind === 'scalar' && typeof node.value === 'string' && !isTemplated(node)) {
-    if (/^\d+(\.\d+)?\s*(ms|s|m|h)?$/.test(node.value.trim())) return textTerm(loading, node, 'pause');
-    return wrongType(loading, node, 'pause', 'seconds, or a text such as "5s"');
+    if (waitOf(node.value) !== undefined) return textTerm(loading, node, 'pause');
+    return wrongType(loading, node, 'pause', expectedWait);
   }
   const term = numberTerm(loading, node, 'pause', 'number');
   if (term?.kind !== 'constant' || Number(term.value) >= 0) return term;

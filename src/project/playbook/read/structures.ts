@@ -7,6 +7,7 @@ import {
   stoppedParts,
   surveyScopes,
 } from '../../../cluster/model/operation.ts';
+import { pausePoints } from '../../../core/pause.ts';
 import type { KeywordType } from '../keywords.ts';
 
 /** A key of the mapping that a keyword takes. */
@@ -40,11 +41,18 @@ export const loopControlKeys: readonly Key[] = [
 export const rollingKeys: readonly Key[] = [
   key('when', 'conditions', 'Hosts for which this is false take no part in the rollout.'),
   key('batch', 'list', 'How many hosts make a batch: a number, a percentage, or a list of them.'),
+  key('groups', 'anything', 'The order of the hosts: a list of mappings with a group, and optionally its own batch.'),
   key('zone', 'text', 'The zone of a host: the rollout goes zone by zone, and no batch has hosts of two zones.'),
   key('spread', 'text', 'A variable of which no two hosts of a batch have the same value, such as zone.'),
   key('max_failed', 'percentage', 'How many hosts of the whole rollout may fail; 0 by default.'),
   key('guard', 'list', 'Guards that are asked before each batch.'),
-  key('pause', 'anything', 'How long to wait between batches: seconds, or a text such as 5s or 2m.'),
+  key('pause', 'anything', 'How long to wait between batches: seconds, a text such as 2m, or confirm to ask.'),
+  key(
+    'pause_after',
+    'text',
+    'Whether the pause follows each batch, which is the default, or only the first.',
+    pausePoints,
+  ),
   key('on_failure', 'literal-text', 'Whether the batch that failed is left as it is or put back; stop by default.', [
     'stop',
     'rollback',
