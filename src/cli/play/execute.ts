@@ -20,6 +20,7 @@ import { commonRunOptions } from './common-run-options.ts';
 import { nextCommand, optionsForOperation } from './next-command.ts';
 import type { PlayOptions } from './options.ts';
 import { type Passwords, readPasswords } from './passwords.ts';
+import { createPromptTime } from './prompt-time.ts';
 import { reportFiles, writeReports } from './report-files.ts';
 import { runsApart } from './runs-apart.ts';
 import { chooseView, showsPhases } from './view.ts';
@@ -57,7 +58,7 @@ export async function execute(
     again && (({ limit: some, ...change }) => again(some && runsApart(input) ? { ...change, limit: some } : change));
   const phases = showsPhases(input, options);
   const view = ownView ?? (await chooseView(options, system, command, phases));
-  const ask = createAsk(system, view);
+  const { ask, deduct } = createPromptTime(createAsk(system, view), () => system.clock.monotonic());
   const passwords = await readPasswords(options, ask, redactor, known);
   if (!passwords.ok) return refuse([passwords.error], system, options);
   const runId = system.newRunId();
@@ -65,7 +66,7 @@ export async function execute(
   const listeners: Emit[] = [view.emit, ...files.map((file) => file.emit)];
   const withoutSecrets = createRedactEvent(redactor, (host) => input.inventory.hosts.has(host));
   const emit = (event: Event): void => {
-    const shown = withoutSecrets(event);
+    const shown = withoutSecrets(deduct(event));
     for (const listen of listeners) listen(shown);
   };
   const warn = (message: string): void => emit({ type: 'warning', at: system.clock.now(), message });
