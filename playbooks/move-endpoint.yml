@@ -46,7 +46,7 @@
     - name: Check that the cluster exists
       assert:
         that: hlb_survey.contact in groups['moving'] | default([])
-        fail_msg: No control plane of this run belongs to a cluster. Run without --limit, or create the cluster with bootstrap.yml
+        fail_msg: No control plane of this run belongs to a cluster. Run without --limit, or create the cluster with "hlb apply"
         quiet: true
       run_once: true
 

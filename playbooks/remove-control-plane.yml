@@ -78,7 +78,7 @@
         that: kubelet_kubeconfig.stat.exists or inventory_hostname in groups['balancers'] | default([])
         fail_msg: >-
           {{ inventory_hostname }} is not a node of the cluster yet.
-          Join it with bootstrap.yml, or take it out of the inventory, then run this again
+          Join it with "hlb apply", or take it out of the inventory, then run this again
 
     - name: Disable the API server in the balancer
       haproxy_server:

@@ -122,5 +122,5 @@
       debug:
         msg: >-
           The cluster has a new CA, and refuses the old admin.conf. "hlb kubeconfig" writes a new kubeconfig.
-          Earlier backups hold the old CA, so save a new one with etcd-snapshot.yml
+          Earlier backups hold the old CA, so save a new one with "hlb backup"
       run_once: true
