@@ -81,6 +81,7 @@
   rolling:
     when: hlb_visit is defined
     batch: [1, "{{ hlb_cluster.worker_batch }}"]
+    groups: "{{ hlb_cluster.worker_groups }}"
     zone: "{{ hlb_visit.zone }}"
   pre_tasks: *containerd
   roles:

@@ -17,6 +17,7 @@ import type { PlanOptions } from '../plan/plan.ts';
 import { addLockOption, addReportOptions } from '../play/add-options.ts';
 import { addReachOptions, addReadOnlyOptions } from '../reach-options.ts';
 import { addDeadlineOption } from './deadline.ts';
+import { addPauseOptions } from './pause.ts';
 
 export function addInit(program: Command, system: System, end: End): void {
   program
@@ -134,7 +135,7 @@ export function addApply(program: Command, system: System, end: End): void {
     .option('-D, --diff', 'show what changes in files and objects')
     .option('--plan <file>', 'run only if the plan still equals the one that "hlb plan --out" has saved')
     .option('-f, --forks <count>', 'how many hosts to work on at once', positiveInteger, 20);
-  addDeadlineOption(addLockOption(command), system.clock);
+  addPauseOptions(addDeadlineOption(addLockOption(command), system.clock));
   addReportOptions(addReachOptions(command))
     .addHelpText(
       'after',

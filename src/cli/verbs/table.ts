@@ -26,6 +26,7 @@ export const verbs: readonly Verb[] = [
     examples: {
       'v1.35.1 --dry-run': 'run the preflight checks, and change nothing',
       'v1.35.1': 'upgrade, then update the inventory',
+      'v1.35.1 --pause-after first': 'ask after the first control plane and worker',
       'v1.35.1 --reversible': 'try the new control plane; then --finish or --undo',
     },
   },
@@ -63,7 +64,11 @@ export const verbs: readonly Verb[] = [
     argument: '[hosts...]',
     summary: 'install updates of the operating system, and reboot if required',
     playbooks: ['patch-nodes.yml'],
-    examples: { '': 'every node with updates', workers: 'only this group' },
+    examples: {
+      '': 'every node with updates',
+      workers: 'only this group',
+      '--pause 10m': 'wait between batches; for their order, see "hlb doc worker_groups"',
+    },
   },
   {
     name: 'restart',
