@@ -31,7 +31,7 @@ function namedSpans(text: string): readonly Span[] {
   return named.flatMap((pattern) =>
     [...text.matchAll(pattern)].flatMap(({ indices }) => {
       const [start = 0, end = 0] = indices?.groups?.['quoted'] ?? indices?.groups?.['bare'] ?? [];
-      return end > start ? { start, end } : [];
+      return /^((true|false|null|nil),?)?$/.test(text.slice(start, end)) ? [] : { start, end };
     }),
   );
 }

@@ -39,6 +39,7 @@ describe('the strict redaction of logs', () => {
     'containerID="77b87bf4d79cad73e6a2eb8581237ab72a4f494f30285ec12a9694d750b97857"',
     '/var/lib/kubelet/pods/6f1c2b0e/volumes/kubernetes.io~projected/kube-api-access-7xk2p',
     'IPv6DualStack=true KubeletCgroupDriverFromCRI=true *v1beta1.ValidatingAdmissionPolicyBinding',
+    '"--client-cert-auth=true"',
     'MountVolume.SetUp failed: secret "db" not found',
   ])('keeps %s', (line) => {
     expect(strictText(line)).toBe(line);

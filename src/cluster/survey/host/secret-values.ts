@@ -18,10 +18,10 @@ import { kubectlList, kubectlQuery } from '../../objects/kubectl.ts';
 /** A shorter value would hide ordinary words and numbers. A longer one is a document, of which only the credentials count. */
 const isSearchable = ({ length }: string): boolean => length >= 4 && length <= 512;
 
-/** Returns the passwords in URLs, and the values of names such as "password", unless they are switches or paths. */
+/** Returns the passwords in URLs, and the values of names such as "password", unless they are paths. */
 export function credentialsIn(text: string): readonly string[] {
   const logins = (text.match(/:\/\/[^\s"'/]{1,600}/g) ?? []).flatMap((rest) => splitLogin(`https${rest}`) ?? []);
-  const named = namedSecretsIn(text).filter((one) => !/^(true|false|none|null|\/(etc|var|run)\/.*)$/i.test(one));
+  const named = namedSecretsIn(text).filter((one) => !/^\/(etc|var|run)\//.test(one));
   // The "auth" of a registry is USER:PASSWORD in base64.
   const decoded = named.flatMap((one) => /^[!-9;-~]+:([ -~]+)$/.exec(Buffer.from(one, 'base64').toString())?.[1] ?? []);
   return [...logins.map(({ username, password }) => password || username), ...named, ...decoded].filter(isSearchable);
