@@ -179,7 +179,7 @@ const start: Story = {
       await expectOff(cluster);
       await powerOn(cluster);
       await cutPower(cluster, ['w1']);
-      expect(await exits(2, 'start -e return_seconds=3')).toContain('--allow host/unreachable=w1');
+      expect(await exits(3, 'start -e return_seconds=3')).toContain('--allow host/unreachable=w1');
       await timed(async () => {
         const starting = hlb(['start']);
         await sleep(45_000);
