@@ -16,7 +16,7 @@ import { rowDetails } from './row-text.ts';
 import { createTaskRows, type TaskRow } from './task-rows.ts';
 import { warningText } from './warning-text.ts';
 
-/** The report of a shipped playbook: a line for each phase and each batch, and no tasks. */
+/** The report of a shipped playbook: a line for each phase and each batch that does something, and no tasks. */
 export interface PhaseLog extends Log {
   /** Says what the run is doing, such as `cp2, 2 of 3: Wait for etcd, 12 s`. `now` is in milliseconds since the epoch. */
   readonly progress: (now: number) => string;
@@ -32,6 +32,14 @@ export function createPhaseLog({ paint, command }: Omit<LogOptions, 'verbosity'>
   let isCheck = false;
   let batch: (BatchStart & { changes: number }) | undefined;
   let doing = { text: 'Survey the cluster', since: 0 };
+  /** The phase that runs, until it has done something. */
+  let unannounced: PlayStart | undefined;
+
+  function announce(): readonly string[] {
+    const phase = unannounced;
+    unannounced = undefined;
+    return phase === undefined ? [] : [paint('bold', heading(phase))];
+  }
 
   function endBatch(at: number): readonly string[] {
     const ended = batch;
@@ -63,7 +71,10 @@ export function createPhaseLog({ paint, command }: Omit<LogOptions, 'verbosity'>
       isCheck = event.check;
       return [...begin(doing.text), ...(isCheck ? ['Dry run: nothing is changed'] : [])];
     }
-    if (event.type === 'play-start') return [...endBatch(event.at), paint('bold', heading(event))];
+    if (event.type === 'play-start') {
+      unannounced = event;
+      return endBatch(event.at);
+    }
     if (event.type === 'operation-plan') return [...endBatch(event.at), ...planLines(event, paint)];
     if (event.type === 'batch-start') {
       const ended = endBatch(event.at);
@@ -89,8 +100,10 @@ export function createPhaseLog({ paint, command }: Omit<LogOptions, 'verbosity'>
   return {
     lines: (event) => {
       recap.emit(event);
-      failures.emit(event);
-      return [...rows.emit(event).flatMap(rowLines), ...ownLines(event)];
+      const hasFailed = failures.emit(event).length > 0;
+      const hasChanged = event.type === 'host-result' && (event.outcome === 'changed' || event.partial === true);
+      const details = rows.emit(event).flatMap(rowLines);
+      return [...(hasFailed || hasChanged || details.length > 0 ? announce() : []), ...details, ...ownLines(event)];
     },
     running: rows.running,
     progress: (now) =>

@@ -7,7 +7,7 @@ import { createLinesView, createPhasesView, type LinesOptions } from '../../../s
 import { createNdjsonView } from '../../../src/report/ndjson.ts';
 import type { View } from '../../../src/report/view.ts';
 import { realClock } from '../../rig/clock.ts';
-import { operationPlan, playStart, runEnd, runStart } from './events.ts';
+import { hostResult, operationPlan, playStart, runEnd, runStart, taskStart } from './events.ts';
 
 type Show = (events: readonly Event[]) => Promise<string>;
 
@@ -37,6 +37,8 @@ const runWith = (...report: readonly string[]): readonly Event[] => [
   runStart(),
   operationPlan(...report),
   playStart(),
+  taskStart('t1', 'Drain', { hosts: ['w1'] }),
+  hostResult('t1', 'w1', { outcome: 'changed' }),
   runEnd({}),
 ];
 

@@ -25,6 +25,18 @@ describe('the run of a shipped playbook', () => {
     expect(text).toMatch(/^\[2\/5\] Web servers\n {2}✔ w1, 2 of 3: 1 change, 12 s\n\n.*\n$/);
   });
 
+  it('leaves out a phase that has done nothing', () => {
+    const text = shown(
+      hostResult('t1', 'w1', { outcome: 'skipped' }),
+      taskStart('t2', 'Look', { hosts: ['w1'] }),
+      hostResult('t2', 'w1'),
+      { ...playStart(), name: 'Databases', phase: 3, phases: 5 },
+      taskStart('t3', 'Write', { hosts: ['w1'] }),
+      hostResult('t3', 'w1', { outcome: 'changed' }),
+    )();
+    expect(text).toBe('[3/5] Databases\n');
+  });
+
   it('is never silent for 30 s in a pipe', () => {
     const text = shown();
     vi.advanceTimersByTime(60_000);
