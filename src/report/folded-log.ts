@@ -24,6 +24,8 @@ const wholeFailures = 3;
 export interface FoldedLog {
   /** Returns the lines for an event. `failures` are the failure groups that begin with this event. */
   readonly lines: (event: Event, failures: readonly FailureGroup[]) => readonly string[];
+  /** The failures that were printed in full. */
+  readonly printed: ReadonlySet<FailureGroup>;
   /** Returns the tasks that have not finished. */
   readonly running: () => readonly TaskRow[];
 }
@@ -32,6 +34,7 @@ export function createFoldedLog(paint: Paint): FoldedLog {
   const rows = createTaskRows();
   const tasks = new Map<string, TaskStart>();
   const shownFailures = new Map<string, number>();
+  const printed = new Set<FailureGroup>();
   const waits = new Map<string, string>();
   const verdicts = new Map<string, string>();
   const retried = new Set<string>();
@@ -40,7 +43,9 @@ export function createFoldedLog(paint: Paint): FoldedLog {
     const taskId = group.task?.taskId ?? '';
     const count = shownFailures.get(taskId) ?? 0;
     shownFailures.set(taskId, count + 1);
-    return count < wholeFailures ? failureGroupText(group, paint) : shortFailure(group, paint);
+    if (count >= wholeFailures) return shortFailure(group, paint);
+    printed.add(group);
+    return failureGroupText(group, paint);
   }
 
   function ownLines(event: Event): readonly string[] {
@@ -73,6 +78,7 @@ export function createFoldedLog(paint: Paint): FoldedLog {
         ]);
       return [...before, ...over, ...ownLines(event)];
     },
+    printed,
     running: rows.running,
   };
 }

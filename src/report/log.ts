@@ -36,6 +36,7 @@ export function createLog({ paint, verbosity, command }: LogOptions): Log {
         paint,
         everyHost: verbosity > 0,
         failures: failures.groups(),
+        printed: verbosity === 0 ? folded.printed : undefined,
         command,
       });
       return [...lines, ...(verbosity < 0 ? [] : ['']), ...end];

@@ -24,6 +24,8 @@ export interface RecapTextOptions {
   /** True to print a row for each host instead of one row for all hosts with the same counts. */
   readonly everyHost: boolean;
   readonly failures: readonly FailureGroup[];
+  /** The failures that the log above has in full. */
+  readonly printed?: ReadonlySet<FailureGroup> | undefined;
   /** Returns the operator's command with changes; absent if the command is unknown. */
   readonly command?: CommandText | undefined;
 }
@@ -58,14 +60,18 @@ export function recapText(recap: Recap, options: RecapTextOptions): readonly str
   return sections.filter((lines) => lines.length > 0).flatMap((lines, index) => (index === 0 ? lines : ['', ...lines]));
 }
 
-function failuresText({ failures, paint }: RecapTextOptions): readonly string[] {
+function failuresText({ failures, printed, paint }: RecapTextOptions): readonly string[] {
   if (failures.length === 0) return [];
+  const whole = (group: FailureGroup): readonly string[] => {
+    const lines = failureGroupText(group, paint);
+    return group.hosts.length === 1 && printed?.has(group) ? [`${lines[0]}  ${paint('dim', 'see above')}`] : lines;
+  };
   const sorted = [...failures].sort((one, other) => other.hosts.length - one.hosts.length);
   const more = sorted.slice(shownFailures);
   const hosts = new Set(more.flatMap((group) => group.hosts)).size;
   return [
     paint('bold', 'FAILED'),
-    ...sorted.slice(0, wholeFailures).flatMap((group) => failureGroupText(group, paint)),
+    ...sorted.slice(0, wholeFailures).flatMap(whole),
     ...sorted.slice(wholeFailures, shownFailures).flatMap((group) => shortFailure(group, paint)),
     ...(more.length === 0
       ? []

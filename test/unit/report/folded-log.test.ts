@@ -167,6 +167,13 @@ describe('the folded log', () => {
     expect(lines).toContain('✖ Gather  the same on 2 hosts: w1, w2');
   });
 
+  it('prints the failure of a single host once, and names it in the recap', () => {
+    const events = task('t1', 'Configure', many(5), { w2: broken });
+    const lines = shown([...events, runEnd({ w2: counts({ failed: 1 }) }, 2)]);
+    expect(lines.filter((line) => line.includes('Exit code 127'))).toHaveLength(1);
+    expect(lines.slice(lines.indexOf('FAILED')).slice(1, 3)).toEqual(['✖ Configure  w2  see above', '']);
+  });
+
   it('shows few different failures of a task whole, and of each further one its first line', () => {
     const failures = Object.fromEntries(
       many(30).map((host, index) => [
