@@ -1,29 +1,28 @@
 import type { Command } from 'commander';
 import { addLimitOption } from '../play/add-options.ts';
 import type { LockBreakOptions, LockOptions } from '../runs/lock.ts';
+import type { RunsOptions } from '../runs/read-history.ts';
 import { addInputOptions, type End, integer } from '../option-values.ts';
 import type { System } from '../../system/system.ts';
 import { addReadOnlyOptions } from '../reach-options.ts';
 
 export function addRuns(program: Command, system: System, end: End): void {
-  const runs = program
-    .command('runs')
-    .description('show what earlier runs did, write their reports, and remove their journals');
-  runs
-    .command('list')
-    .description('list the runs of this user on this machine, the latest first')
-    .option('--json', 'as JSON')
-    .action(async ({ json }: { json?: true }) =>
-      end((await import('../runs/show-runs.ts')).listRuns(json === true, system)),
-    );
-  runs
+  const runs = program.command('runs').description('show the history: who changed what and when, on any machine');
+  const withCluster = (command: Command): Command =>
+    addReadOnlyOptions(addInputOptions(command.option('--local', 'do not ask the cluster')), 'as JSON');
+  const list = runs
+    .command('list', { isDefault: true })
+    .description("list the cluster's history and your runs on this machine, the latest first");
+  withCluster(list).action(async (options: RunsOptions) =>
+    end(await (await import('../runs/show-runs.ts')).listRuns(options, system)),
+  );
+  const show = runs
     .command('show')
-    .argument('[run]', 'the id of a run, or its beginning; by default the last run')
-    .description('show the changes of a run, its interrupted tasks, and the handlers that have not run')
-    .option('--json', 'as JSON')
-    .action(async (run: string | undefined, { json }: { json?: true }) =>
-      end((await import('../runs/show-runs.ts')).showRun(run, json === true, system)),
-    );
+    .argument('[run]', "the id of a run, or its beginning; by default your last run, or else the cluster's")
+    .description('show who made a run, from which git commit, and its plan, changes and errors');
+  withCluster(show).action(async (run: string | undefined, options: RunsOptions) =>
+    end(await (await import('../runs/show-runs.ts')).showRun(run, options, system)),
+  );
   runs
     .command('report')
     .argument('[run]', 'the id of a run, or its beginning; by default the last run')
@@ -35,7 +34,7 @@ export function addRuns(program: Command, system: System, end: End): void {
   runs
     .command('prune')
     .description(
-      'remove the journals of all runs but the latest; hlb forgets the handlers and interrupted tasks in them',
+      'remove the journals on this machine but the latest; hlb forgets the handlers and interrupted tasks in them',
     )
     .option('--keep <count>', 'how many journals to keep', integer, 10)
     .action(async ({ keep }: { keep: number }) => end((await import('../runs/show-runs.ts')).pruneRuns(keep, system)));

@@ -49,6 +49,8 @@ export interface GateOptions {
   readonly failedRepairs: FailedRepairs;
   /** Receives each survey before an operation. */
   readonly onSurvey?: (judged: Judged) => void;
+  /** Receives each operation that has passed its survey, with the control planes that have answered. */
+  readonly onAdmit?: ((operation: Operation, controlPlanes: readonly DescribedHost[]) => void) | undefined;
   /** Receives each plan, with the declaration of its playbook. */
   readonly onPlan?: (plan: Plan, declared: Play['declared']) => void;
   /** Receives the state of the cluster and the next command, if the last survey of an operation has confirmed it. */
@@ -92,7 +94,10 @@ export function createGate(options: GateOptions): Gate {
       if (next !== undefined && 'halted' in next) return next;
       current = next;
       run.plan = undefined;
-      if (next !== undefined) options.onSurvey?.(next.before);
+      if (next !== undefined) {
+        options.onSurvey?.(next.before);
+        options.onAdmit?.(next.operation, reachedControlPlanes(next.surveyed, next.before));
+      }
     }
     const unmet = current && play && (await prepare(run, current, play, options));
     if (unmet !== undefined) return unmet;
@@ -128,6 +133,9 @@ export const onlyChecks = (play: Play | undefined): boolean =>
 const changesOf = ({ states }: RunContext): number =>
   [...states.values()].reduce((sum, { counts, partialChanges }) => sum + counts.changed + partialChanges, 0);
 
+const reachedControlPlanes = (hosts: readonly DescribedHost[], judged: Judged): readonly DescribedHost[] =>
+  hosts.filter(({ node }) => node.is_control_plane && judged.hosts[node.name]?.unreachable === false);
+
 async function admit(run: RunContext, play: Play, failedRepairs: FailedRepairs): Promise<Admitted | Stop | undefined> {
   const { operation } = play;
   if (operation === undefined) return undefined;
@@ -156,12 +164,9 @@ async function admit(run: RunContext, play: Play, failedRepairs: FailedRepairs):
   const judged = await survey(surveyed, forks, covers(operation.repairs, 'api/unavailable') ? 1 : undefined);
   const disrupts = !['read-only', 'safe'].includes(operation.danger) || (joins !== undefined && joins !== 'workers');
   if (disrupts && run.locks !== undefined) {
-    const reached = surveyed.filter(
-      ({ node }) => node.is_control_plane && judged.hosts[node.name]?.unreachable === false,
-    );
     const taken = await lockCluster(
       run.locks,
-      reached.map(({ node, shell }) => ({ name: node.name, shell })),
+      reachedControlPlanes(surveyed, judged).map(({ node, shell }) => ({ name: node.name, shell })),
       name,
     );
     if (!taken.ok) return refusal(name, [taken.error.message, taken.error.help ?? []].flat().join('. '));

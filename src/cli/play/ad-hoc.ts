@@ -1,9 +1,11 @@
 import { painter } from '../../core/paint.ts';
+import { shellQuote } from '../../language/python/shell-quote.ts';
 import { createAdHocView, createFactsView, createPingView } from '../../report/ad-hoc.ts';
 import type { View } from '../../report/view.ts';
 import type { System } from '../../system/system.ts';
 import { printProblems } from '../diagnostics.ts';
 import { problem } from '../problem.ts';
+import { mayBeSecret } from './command-text.ts';
 import type { PlayOptions } from './options.ts';
 import { play } from './play.ts';
 
@@ -79,5 +81,15 @@ export function showFacts(
 function runIn(view: View, task: AdHocTask, options: AdHocOptions, system: System): Promise<number> {
   const shown = options.json === true ? {} : { ownView: view };
   const texts = new Map([[adHocPath, playText(task)]]);
-  return play([adHocPath], { ...options, fuse: true, view: 'lines' }, system, { texts, stopsAtOnce: true, ...shown });
+  return play([adHocPath], { ...options, fuse: true, view: 'lines' }, system, {
+    texts,
+    title: titleOf(task),
+    stopsAtOnce: true,
+    ...shown,
+  });
+}
+
+function titleOf({ pattern, module, args }: AdHocTask): string {
+  const given = args === undefined ? '' : ` -a ${mayBeSecret(args) ? '...' : shellQuote(args)}`;
+  return `hlb run ${shellQuote(pattern)} -m ${shellQuote(module)}${given}`;
 }

@@ -93,7 +93,7 @@ function extraVarsWords(text: string, hides: Hides = () => false): readonly stri
 }
 
 /** Returns whether a variable has a name that secrets have, or a value that looks random. */
-function mayBeSecret(text: string): boolean {
+export function mayBeSecret(text: string): boolean {
   return (
     /pass|pwd|secret|token|key|cred|auth|(?:\b|_)(?:pw|pin|psk|salt)(?:\b|_)/i.test(text) ||
     /(?=\w*\d)(?=\w*[a-z])\w{20,}/i.test(text)

@@ -1,3 +1,4 @@
+import { basename } from 'node:path';
 import type { Emit, Event } from '../../core/events.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
 import { painter } from '../../core/paint.ts';
@@ -10,6 +11,7 @@ import { interruptsOf } from './interrupts.ts';
 import type { Input } from '../input/load.ts';
 import { createAsk } from '../../system/prompt.ts';
 import { beginRun } from '../runs/begin-run.ts';
+import { createRecorder } from '../runs/recorder.ts';
 import { endingPlays } from '../runs/ending-plays.ts';
 import { ownName } from '../../engine/runs/process.ts';
 import type { System } from '../../system/system.ts';
@@ -32,6 +34,8 @@ export interface PlayExtras {
   readonly ownView?: View;
   /** Returns the operator's command line with changes; `hides` returns whether a text has a known secret. */
   readonly command?: (hides: (text: string) => boolean) => CommandText;
+  /** The command for the history, if there is no `command`. */
+  readonly title?: string;
   /** The lines of a plan that the operator has seen before the run. The history and the reports keep them. */
   readonly plan?: readonly string[];
   /** The operator's options, for the commands of remedies. */
@@ -50,8 +54,9 @@ export async function execute(
   limit: ReadonlySet<string> | undefined,
   options: PlayOptions,
   system: System,
-  { ownView, command: commandWith, given = '', afterwards, passwords: known, stopsAtOnce = false }: PlayExtras,
+  { title, plan: report, ...extras }: PlayExtras,
 ): Promise<number> {
+  const { ownView, command: commandWith, given = '', afterwards, passwords: known, stopsAtOnce = false } = extras;
   const { redactor } = input;
   const again = commandWith?.((text) => redactor.text(text) !== text);
   const command: CommandText | undefined =
@@ -63,11 +68,23 @@ export async function execute(
   if (!passwords.ok) return refuse([passwords.error], system, options);
   const runId = system.newRunId();
   const files = reportFiles(options);
-  const listeners: Emit[] = [view.emit, ...files.map((file) => file.emit)];
+  const listeners: Emit[] = files.map((file) => file.emit);
   const withoutSecrets = createRedactEvent(redactor, (host) => input.inventory.hosts.has(host));
   const emit = (event: Event): void => {
     const shown = withoutSecrets(deduct(event));
+    view.emit(shown);
     for (const listen of listeners) listen(shown);
+    if (event.type !== 'run-start' || report === undefined) return;
+    // The view has shown this plan already.
+    const seen = withoutSecrets({
+      type: 'operation-plan',
+      at: event.at,
+      operation: '',
+      visits: [],
+      findings: [],
+      report,
+    });
+    for (const listen of listeners) listen(seen);
   };
   const warn = (message: string): void => emit({ type: 'warning', at: system.clock.now(), message });
   const begun = beginRun({ runId, input, options, redact: redactor.text, warn }, system);
@@ -75,8 +92,12 @@ export async function execute(
     await view.end();
     return refuse(begun.error, system, options);
   }
-  const { notices, journal, events, pending, earlier, changing } = begun.value;
+  const { notices, journal, events, store, pending, earlier, changing } = begun.value;
   if (events !== undefined) listeners.push(events.emit);
+  const name = title ?? command?.({}) ?? input.playbooks.map(({ path }) => basename(path)).join(' ');
+  const recorder =
+    store && createRecorder({ runId, command: name, options, store, journal, redact: redactor.text, warn }, system);
+  if (recorder !== undefined) listeners.push(recorder.emit);
   for (const notice of notices) warn(notice);
   const remedies: string[] = [];
   let conclusion: Conclusion | undefined;
@@ -91,6 +112,7 @@ export async function execute(
     given: optionsForOperation(given),
     paint: painter(false, { ...system.err, redact: redactor.text }),
     failedRepairs,
+    onAdmit: recorder?.admit,
     explain: (lines) => remedies.push(...lines),
   });
   try {
@@ -102,7 +124,7 @@ export async function execute(
         ...(limit === undefined ? {} : { limit }),
         ...(options.limit === undefined ? {} : { limitText: options.limit }),
         emit,
-        journal,
+        journal: recorder?.journal ?? journal,
         endingPlays: (states) => endingPlays(input, states, changing),
         pending,
         ...(earlier === undefined ? {} : { earlier }),
@@ -121,6 +143,7 @@ export async function execute(
         verbosity: options.verbose ?? 0,
       },
       gate,
+      recorder?.end,
     );
     if (exitCode === exitCodes.failed) failedRepairs.fail('midway');
     hasSucceeded = exitCode === exitCodes.ok && options.check !== true;
@@ -131,6 +154,7 @@ export async function execute(
     system.err.write(redactor.text(text));
     return code;
   } finally {
+    recorder?.close();
     events?.flush();
     await view.end();
     if (hasSucceeded) {

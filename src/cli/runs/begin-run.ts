@@ -32,6 +32,8 @@ export interface BegunRun extends Earlier {
   readonly journal: Journal;
   /** Absent if the run has no journal. */
   readonly events?: EventLog | undefined;
+  /** Absent if the run has no journal. */
+  readonly store?: RunStore | undefined;
   readonly earlier?: EarlierResults | undefined;
 }
 
@@ -103,7 +105,7 @@ export function beginRun(beginning: RunBeginning, system: System): Result<BegunR
       return err([problem('cli/journal-damaged', `Run ${resumed.run.runId} cannot be continued: ${why}`)]);
     if (!isCheck) journal = unwritableJournal(why);
   }
-  return ok({ ...earlier, journal, events, earlier: results });
+  return ok({ ...earlier, journal, events, store: events && store, earlier: results });
 }
 
 /** Returns what a run left for the run that continues it. A run that failed left the state of its hosts on purpose. */

@@ -1,18 +1,18 @@
 import { existsSync, writeFileSync } from 'node:fs';
-import { basename, resolve } from 'node:path';
+import { resolve } from 'node:path';
 import type { Diagnostic } from '../../core/diagnostic.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
 import { err, messageOf, ok, type Result } from '../../core/result.ts';
-import type { InterruptedCall, Progress } from '../../engine/journal/progress.ts';
+import type { Progress } from '../../engine/journal/progress.ts';
 import { counted } from '../../report/counted.ts';
-import { durationText } from '../../report/duration.ts';
 import { createPage, type OpenRun, type Page } from '../../report/html/page.ts';
 import { readEvents } from '../../engine/runs/read-events.ts';
-import { createRunStore, type RunStore, type RunSummary, stateDirectory } from '../../engine/runs/run-store.ts';
+import { createRunStore, type RunStore, stateDirectory } from '../../engine/runs/run-store.ts';
 import { refuse } from '../diagnostics.ts';
 import { problem } from '../problem.ts';
 import type { System } from '../../system/system.ts';
-import { handlersText } from './earlier.ts';
+import { clusterHistory, type RunsOptions } from './read-history.ts';
+import { entryOfJournal, interruptedChanges, listText, showText, stateInCluster, stateOf } from './run-text.ts';
 import { isAlive } from '../../engine/runs/process.ts';
 
 /** Opens the journals of the user's runs, for the commands of `hlb runs`. */
@@ -30,37 +30,51 @@ function findRun(store: RunStore, id: string | undefined): Result<string, Diagno
   return err(problem('cli/unknown-run', message, seeList));
 }
 
-/** Returns the changes without a result, once for all tasks that were sent to a host together. */
-function interruptedChanges({ interrupted }: Progress): readonly InterruptedCall[] {
-  return [...new Map(interrupted.map((one) => [JSON.stringify([one.host, one.at, one.changes]), one])).values()];
-}
-
-export function listRuns(json: boolean, system: System): number {
+export async function listRuns(options: RunsOptions, system: System): Promise<number> {
   const store = knownRuns(system);
-  const found = store.list().flatMap((id) => store.summary(id) ?? []);
-  if (json) {
-    system.out.write(
-      `${JSON.stringify(found.map((one) => ({ ...one.run, state: stateOf(one), end: one.end ?? null })))}\n`,
-    );
-    return exitCodes.ok;
+  const local = store.list().flatMap((id) => {
+    const summary = store.summary(id);
+    if (summary === undefined) return [];
+    const entry = store.entry(id) ?? entryOfJournal(summary);
+    return [{ entry, state: stateOf(summary), journal: { ...summary.run, end: summary.end ?? null } }];
+  });
+  const history = await clusterHistory(options, system);
+  const others = history.entries
+    .filter(({ runId }) => !local.some(({ entry }) => entry.runId === runId))
+    .map((entry) => ({ entry, state: stateInCluster(entry, history.running.has(entry.runId)), journal: {} }));
+  const all = [...local, ...others].sort((one, other) => (one.entry.runId < other.entry.runId ? 1 : -1));
+  if (history.exitCode !== exitCodes.ok) {
+    if (all.length === 0) return history.exitCode;
+    system.err.write('warning: Only the runs of this user on this machine are listed\n');
   }
-  if (found.length === 0) system.out.write('No run has left a journal\n');
-  for (const one of found) {
-    const { runId, at, by, playbooks } = one.run;
-    const names = playbooks.map((path) => basename(path)).join(' ');
-    system.out.write(`${runId}  ${timeText(at)}  ${stateOf(one).padEnd(11)}  ${by.user.padEnd(8)}  ${names}\n`);
-  }
+  if (options.json === true)
+    print([JSON.stringify(all.map(({ entry, state, journal }) => ({ ...entry, ...journal, state })))], system);
+  else print(all.length === 0 ? ['No run has left a journal'] : listText(all), system);
   return exitCodes.ok;
 }
 
-export function showRun(id: string | undefined, json: boolean, system: System): number {
+const print = (lines: readonly string[], { out }: System): void => out.write(`${lines.join('\n')}\n`);
+
+/** Asks the cluster only for a run that this machine does not know. */
+export async function showRun(id: string | undefined, options: RunsOptions, system: System): Promise<number> {
   const store = knownRuns(system);
   const found = findRun(store, id);
-  if (!found.ok) return refuse([found.error], system);
-  const read = store.read(found.value);
-  if (!read.ok) return refuse([problem('cli/journal-damaged', `Run ${found.value}: ${read.error}`, seeList)], system);
-  const report = existsSync(store.eventsOf(found.value)) ? `report       hlb runs report ${found.value}\n` : '';
-  system.out.write(json ? `${JSON.stringify(withoutSealed(read.value))}\n` : `${textOf(read.value)}${report}`);
+  if (!found.ok) {
+    const { entries, running, exitCode } = await clusterHistory(options, system);
+    if (exitCode !== exitCodes.ok) return exitCode;
+    const entry = entries.find(({ runId }) => runId.startsWith(id ?? ''));
+    if (entry === undefined) return refuse([found.error], system);
+    const run = { entry, state: stateInCluster(entry, running.has(entry.runId)) };
+    print(options.json === true ? [JSON.stringify(run)] : showText(run), system);
+    return exitCodes.ok;
+  }
+  const runId = found.value;
+  const read = store.read(runId);
+  if (!read.ok) return refuse([problem('cli/journal-damaged', `Run ${runId}: ${read.error}`, seeList)], system);
+  const run = { entry: store.entry(runId) ?? entryOfJournal(read.value), state: stateOf(read.value) };
+  const report = existsSync(store.eventsOf(runId)) ? [`report       hlb runs report ${runId}`] : [];
+  if (options.json === true) print([JSON.stringify({ ...withoutSealed(read.value), ...run })], system);
+  else print([...showText(run, read.value), ...report], system);
   return exitCodes.ok;
 }
 
@@ -77,53 +91,19 @@ export function pruneRuns(keep: number, system: System): number {
   return exitCodes.ok;
 }
 
-function stateOf({ run, end }: RunSummary): 'running' | 'interrupted' | 'failed' | 'unreachable' | 'refused' | 'ok' {
-  if (end === undefined) return isAlive(run.by) === true ? 'running' : 'interrupted';
-  if (end.exitCode === exitCodes.interrupted) return 'interrupted';
-  if (end.exitCode === exitCodes.unreachable) return 'unreachable';
-  if (end.exitCode === exitCodes.refused) return 'refused';
-  return end.exitCode === exitCodes.ok ? 'ok' : 'failed';
-}
-
-function textOf(progress: Progress): string {
-  const { run, end, results, pending, batch, lastAt } = progress;
-  const changed = results.filter(({ outcome, partial }) => outcome === 'changed' || partial === true);
-  const hosts = new Set(changed.map(({ host }) => host));
-  const lines = [
-    `run          ${run.runId}`,
-    `state        ${stateOf(progress)}`,
-    `started      ${timeText(run.at)} by ${run.by.user} on ${run.by.host}, ${durationText(lastAt - run.at)} long`,
-    `playbooks    ${run.playbooks.join(' ')}`,
-    `inventory    ${run.inventory.join(' ')}`,
-    ...(run.resumes === undefined ? [] : [`continues    ${run.resumes}`]),
-    `changed      ${counted(changed.length, 'time')} on ${counted(hosts.size, 'host')}`,
-    ...(batch === undefined ? [] : [`batch        ${batch.index} of ${batch.total}: ${batch.hosts.join(', ')}`]),
-    ...(end === undefined ? [] : [...named('failed', end.failed), ...named('unreachable', end.unreachable)]),
-    ...(pending.length === 0 ? [] : [`not run      ${handlersText(pending)}`]),
-    ...interruptedChanges(progress).map(({ host, changes }) => `interrupted  ${host}: ${changes.join('; ')}`),
-  ];
-  return `${lines.join('\n')}\n`;
-}
-
-function named(label: string, hosts: readonly string[]): readonly string[] {
-  return hosts.length === 0 ? [] : [`${label.padEnd(13)}${hosts.join(', ')}`];
-}
-
 function withoutSealed(progress: Progress): object {
   const shown = progress.results.map(({ at, host, task, outcome, partial }) => ({ at, host, task, outcome, partial }));
   return { ...progress, results: shown };
-}
-
-/** Formats a time in the time zone of the machine. */
-function timeText(at: number): string {
-  return new Date(at).toLocaleString('sv-SE');
 }
 
 /** Runs `hlb runs report`: writes the page that `hlb play --report` writes, from the events that a run has left. */
 export async function reportRun(id: string | undefined, output: string | undefined, system: System): Promise<number> {
   const store = knownRuns(system);
   const found = findRun(store, id);
-  if (!found.ok) return refuse([found.error], system);
+  if (!found.ok) {
+    const help = `Only the machine that made a run has its report. ${seeList}`;
+    return refuse([{ ...found.error, help }], system);
+  }
   const runId = found.value;
   const events = await readEvents(store.eventsOf(runId));
   if (events.length === 0) {

@@ -7,8 +7,10 @@ import {
   readdirSync,
   readFileSync,
   readSync,
+  renameSync,
   rmdirSync,
   unlinkSync,
+  writeFileSync,
 } from 'node:fs';
 import { isAbsolute, join } from 'node:path';
 import { readLines, readRecord } from '../journal/lines.ts';
@@ -16,6 +18,7 @@ import { type Progress, progressOf } from '../journal/progress.ts';
 import type { EndRecord, RunRecord } from '../journal/record.ts';
 import { err, messageOf, ok, type Result, tried } from '../../core/result.ts';
 import type { System } from '../../system/system.ts';
+import { entryIn, type HistoryEntry } from './history-entry.ts';
 
 /** The first and the last record of a run. */
 export interface RunSummary {
@@ -30,6 +33,9 @@ export interface RunStore {
   readonly add: (runId: string) => string;
   /** Returns the path of the event log of a run. A run that could not write it has none. */
   readonly eventsOf: (runId: string) => string;
+  /** Ignores errors of the file system: the journal in the same folder warns about the disk. */
+  readonly saveEntry: (entry: HistoryEntry) => void;
+  readonly entry: (runId: string) => HistoryEntry | undefined;
   /** Returns the run ids, latest first. */
   readonly list: () => readonly string[];
   /** Returns undefined if the journal cannot be read. */
@@ -55,12 +61,20 @@ export function createRunStore(directory: string): RunStore {
   const runs = join(directory, 'runs');
   const journalOf = (runId: string): string => join(runs, runId, 'journal.ndjson');
   const eventsOf = (runId: string): string => join(runs, runId, 'events.ndjson.gz');
+  const entryOf = (runId: string): string => join(runs, runId, 'entry.json');
+  const draftOf = (runId: string): string => `${entryOf(runId)}.new`;
   return {
     add: (runId) => {
       mkdirSync(join(runs, runId), { recursive: true, mode: 0o700 });
       return journalOf(runId);
     },
     eventsOf,
+    saveEntry: (entry) =>
+      tried(() => {
+        writeFileSync(draftOf(entry.runId), JSON.stringify(entry), { mode: 0o600 });
+        renameSync(draftOf(entry.runId), entryOf(entry.runId));
+      }),
+    entry: (runId) => entryIn(tried(() => readFileSync(entryOf(runId), 'utf8')) ?? ''),
     list: () => {
       const entries = tried(() => readdirSync(runs, { withFileTypes: true })) ?? [];
       const ids = entries.filter((entry) => entry.isDirectory()).map(({ name }) => name);
@@ -86,7 +100,8 @@ export function createRunStore(directory: string): RunStore {
     remove: (runId) => {
       try {
         // The journal goes last: without it, a folder that was half removed would not count as a run any more.
-        for (const path of [eventsOf(runId), journalOf(runId)]) if (existsSync(path)) unlinkSync(path);
+        for (const path of [eventsOf(runId), entryOf(runId), draftOf(runId), journalOf(runId)])
+          if (existsSync(path)) unlinkSync(path);
         // Nearly every run removes an old one, and `rmSync` would first have to load its code.
         rmdirSync(join(runs, runId));
       } catch (error) {

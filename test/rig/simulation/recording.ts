@@ -35,6 +35,9 @@ export const isRenewal = ([first, second]: readonly Step[]): boolean =>
 
 export const isProbe = ({ script }: Step): boolean => script.includes('# hlb-probe');
 
+/** The entry of a run has its times, so no recorded answer would match. */
+export const isHistory = ({ script }: Step): boolean => script.startsWith('# hlb-history');
+
 /** Changes follow a confirmation of the lock. Only the command of a reboot is sent alone. */
 export function isChange([first, second]: readonly Step[]): boolean {
   if (first === undefined) return false;

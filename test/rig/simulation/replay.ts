@@ -4,6 +4,7 @@ import { ok } from '../../../src/core/result.ts';
 import type { Connection, Session, Step, StepResult, Transport } from '../../../src/host/session.ts';
 import {
   isChange,
+  isHistory,
   isLock,
   isProbe,
   isRenewal,
@@ -95,9 +96,10 @@ export const done = (code: number, stdout: string, stderr = ''): Extract<StepRes
   durationMs: 0,
 });
 
-/** Answers the steps that are not recorded: a lock is always granted, and a probe always reaches the API. */
+/** Answers the steps that are not recorded: a lock is always granted, the history is empty, and a probe always reaches the API. */
 export function usualAnswer(step: Step): StepResult | undefined {
   if (isLock(step)) return done(0, 'held 1\n');
+  if (isHistory(step)) return done(0, '');
   return isProbe(step) ? done(0, 'endpoint https://127.0.0.1:6443 0 200 0.010\n') : undefined;
 }
 

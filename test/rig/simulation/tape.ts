@@ -4,7 +4,7 @@ import { ok } from '../../../src/core/result.ts';
 import { hashOf } from '../../../src/host/content.ts';
 import { readLock } from '../../../src/host/lock.ts';
 import type { Session, Step, StepResult, Transport } from '../../../src/host/session.ts';
-import { isChange, isLock, isProbe, keyOf } from './recording.ts';
+import { isChange, keyOf } from './recording.ts';
 import { done, simulatedHosts, usualAnswer } from './replay.ts';
 import type { SkippingClock } from './skipping-clock.ts';
 
@@ -88,7 +88,7 @@ export function taping(tape: Answer[], project: string, real: Transport): Transp
     const results = await session.run(steps, options);
     for (const [at, step] of steps.entries()) {
       const result = results.ok ? results.value[at] : undefined;
-      if (result === undefined || result.status === 'skipped' || isLock(step) || isProbe(step) || readsLock(step))
+      if (result === undefined || result.status === 'skipped' || usualAnswer(step) !== undefined || readsLock(step))
         continue;
       tape.push({
         ...asked,
