@@ -3,6 +3,7 @@ import { someOf } from '../../../core/some-of.ts';
 import { command, file } from '../../../host/ask.ts';
 import { fileText } from '../../../host/content.ts';
 import { parseGoJson } from '../../../host/go-json.ts';
+import { powerOffSummary } from '../../../host/history.ts';
 import { dropRootLock } from '../../../host/lock.ts';
 import { run } from '../../../modules/contract/change.ts';
 import type { Plan, Seen } from '../../../modules/contract/define.ts';
@@ -54,7 +55,7 @@ const powerOff = run(
     '-c',
     `${dropRootLock}; systemctl poweroff`,
   ],
-  { summary: 'power off' },
+  { summary: powerOffSummary },
 );
 
 function planFor(p: Params, seen: Seen): Plan {
