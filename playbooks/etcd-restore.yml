@@ -190,6 +190,14 @@
         - name: Start the controller managers and schedulers
           apiserver_restart: {component: "{{ clients_of_etcd }}", state: started}
 
+        # The endpoint may need a moment to see the API servers again.
+        - name: Revoke the kubeconfigs that were revoked after the backup
+          revoked_access: {}
+          register: restore_revoked
+          until: restore_revoked is success
+          retries: 40
+          delay: 3
+
         # From here on the cluster gets new writes, which a repeated restore would discard.
         - name: Record the restore as finished
           import_role:

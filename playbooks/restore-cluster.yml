@@ -220,7 +220,8 @@
       debug:
         msg: >-
           The cluster has the state of {{ backup_opened.manifest.created }}.
-          Reinstall the lost control planes before they reach the network again, and run "hlb plan"
+          Reinstall the lost control planes before they reach the network again, and run "hlb plan".
+          Kubeconfigs that were revoked after the backup work again: check "hlb kubeconfig --list"
       run_once: true
       when: not ansible_check_mode
 

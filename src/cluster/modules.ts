@@ -84,6 +84,7 @@ export { default as pod_network } from './network/steps/pod_network.ts';
 export { default as port_check } from './network/steps/port_check.ts';
 export { default as port_findings } from './network/steps/port_findings.ts';
 export { default as power_log } from './shutdown/steps/power_log.ts';
+export { default as revoked_access } from './certificates/steps/revoked_access.ts';
 export { default as rollout_check } from './operations/steps/rollout_check.ts';
 export { default as static_pod } from './control-plane/modules/static_pod.ts';
 export { default as upgrade_step } from './upgrade/steps/upgrade_step.ts';

@@ -258,6 +258,8 @@
   story: etcd-restore
 - etcd_restore: {}
   story: etcd-restore
+- revoked_access: {}
+  story: etcd-restore
 - etcd_snapshot: {}
   story: etcd-snapshot
 - apiserver_restart: {}

@@ -196,8 +196,11 @@ const restore: Story = {
   run: async ({ cluster, measured }) => {
     await kubectl(cluster, 'cp1', 'delete configmap before after --ignore-not-found');
     await kubectl(cluster, 'cp1', 'create configmap before');
+    for (const name of ['stays', 'leaves'])
+      expect((await hlb(['kubeconfig', '--name', name, '-o', `${name}.conf`])).code).toBe(0);
     const key = await newKey();
     const backup = await backUp(key);
+    expect((await hlb(['kubeconfig', '--revoke', 'leaves'])).code).toBe(0);
     await expectBadBackupsStopNothing(cluster, backup, key);
     const keys = '/etc/kubernetes/enc/config.yaml';
     await cluster.ok('cp1', `echo '# later' >>${keys}`);
@@ -212,6 +215,9 @@ const restore: Story = {
     await powerCut(cluster, standard.control, standard.control);
     await changes('etcd-restore.yml', ...reading(backup, key));
     await kubectl(cluster, 'cp1', 'get configmap before');
+    const bindings =
+      'get clusterrolebindings hlb:admin:stays hlb:admin:leaves --ignore-not-found -o jsonpath={..metadata.name}';
+    expect(await kubectl(cluster, 'cp1', bindings)).toBe('hlb:admin:stays');
   },
 };
 
