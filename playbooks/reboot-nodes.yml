@@ -13,7 +13,7 @@
     stops: node
     despite: [containerd, kubelet/down, pods/no-network]
     inputs:
-      reboot_all: { type: bool, description: Whether nodes reboot although their packages do not require it }
+      reboot_all: { type: bool, description: "Reboot all nodes, and not only those whose packages require it" }
 
 - name: Mark the nodes that are to reboot
   hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"

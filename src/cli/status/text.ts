@@ -1,11 +1,10 @@
-import { stripVTControlCharacters } from 'node:util';
 import type { AddonRow } from '../../cluster/addons/row.ts';
 import { ageText, type LastBackup } from '../../cluster/backup/schedule.ts';
 import { formatKeptFolders, type KeptFolder } from '../../cluster/etcd/kept-data.ts';
 import { type Paint, painter } from '../../core/paint.ts';
 import { printableLine } from '../../core/printable.ts';
 import { someOf } from '../../core/some-of.ts';
-import { textWidth } from '../../core/width.ts';
+import { tableLines } from '../../core/table-lines.ts';
 import { readyText } from '../../cluster/guards/availability/api-server.ts';
 import type {
   ApiServerStatus,
@@ -174,13 +173,4 @@ function etcdText(etcd: EtcdStatus, paint: Paint): string {
 
 function line(label: string, text: string): string {
   return `${label.padEnd(10)}${text}`;
-}
-
-/** Aligns the columns. The last cell of a row does not widen its column, since nothing follows it. */
-function tableLines(rows: readonly (readonly string[])[]): readonly string[] {
-  const widthOf = (cell = ''): number => textWidth(stripVTControlCharacters(cell));
-  const widths = header.map((_, column) => Math.max(0, ...rows.map((row) => widthOf(row.slice(0, -1)[column]))));
-  const padded = (cell: string, column: number): string =>
-    cell + ' '.repeat(Math.max(0, (widths[column] ?? 0) - widthOf(cell)));
-  return rows.map((row) => row.map(padded).join('  ').trimEnd());
 }
