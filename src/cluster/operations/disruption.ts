@@ -1,3 +1,4 @@
+import { hostOfEndpoint, isLoopback } from '../../core/address.ts';
 import { someOf } from '../../core/some-of.ts';
 import { leftBehindHelp, moveHelp, serversThrough, type Through } from '../balancer/used-endpoint.ts';
 import { type Finding, obstacle, onCluster, onHost, type Work } from '../model/finding.ts';
@@ -157,6 +158,10 @@ function forClients(view: RolloutView): Verdict {
     stopped.length > 0 &&
       cluster.lb_placement === 'kube_vip' &&
       'Clients can notice: when the shared address moves, open connections are reset and new ones wait some seconds',
+    // Only the nodes reach such an endpoint, so every other kubeconfig names a control plane.
+    stopped.length > 0 &&
+      isLoopback(hostOfEndpoint(cluster.endpoint)) &&
+      'Users of kubectl will notice: a kubeconfig that names one control plane fails while that restarts. Those of "hlb kubeconfig" have a context for each of the others',
     abrupt.length > 0 &&
       `Clients can notice: the API server on ${namesOf(abrupt)} has no flags for a graceful shutdown yet, so its restart cuts open requests`,
   ];

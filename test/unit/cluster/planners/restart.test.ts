@@ -15,7 +15,10 @@ describe('a restart', () => {
       visits: [
         { host: 'cp2', due: true, components: ['kube-apiserver'], stops_api: true, stops_etcd: false, evicts: false },
       ],
-      report: ['Control planes that restart, one at a time: cp2'],
+      report: [
+        'Control planes that restart, one at a time: cp2',
+        expect.stringMatching(/^Users of kubectl will notice/),
+      ],
     });
   });
 

@@ -32,7 +32,7 @@ describe('before a rollout', () => {
   it('work that stops one of two API servers, or only a worker, has no downtime', async () => {
     expect(await planned('restart', { hosts: two, states: { cp1: renewed } })).toMatchObject({
       findings: [],
-      report: ['Control planes that restart, one at a time: cp1'],
+      report: saying('one at a time: cp1', 'Users of kubectl will notice'),
     });
     expect(await rebooted({ hosts: one, limit: ['w1'] })).toMatchObject({
       findings: [],
@@ -41,7 +41,9 @@ describe('before a rollout', () => {
   });
 
   it('each thing that clients can notice has a line where it applies', async () => {
-    expect((await restarted()).report).toEqual(saying('one at a time', 'changes its leader'));
+    expect((await restarted()).report).toEqual(
+      saying('one at a time', 'changes its leader', 'names one control plane'),
+    );
     const { report, work } = await restarted({
       vars: { lb_placement: 'kube_vip', vip_address: '192.0.2.100' },
       states: everywhere(() => ({ kube_vip: true })),
