@@ -2,11 +2,11 @@ import { withoutLogin } from '../../core/address.ts';
 import { createMemo } from '../../core/memo.ts';
 import { err, ok, type Result } from '../../core/result.ts';
 import { decodeText, readingText } from '../../core/text-file.ts';
-import { isJsonObject, type JsonObject } from '../../core/value.ts';
+import type { JsonObject } from '../../core/value.ts';
 import { hashOf } from '../../host/content.ts';
 import type { Inputs, Need, TreeInput } from '../../modules/contract/need.ts';
 import { downloadInFolder } from '../model/offline-paths.ts';
-import { documentsOf, itemsOf, textAt } from '../objects/kube-objects.ts';
+import { documentsOf, itemsOf, textAt, unquotedSecretIn } from '../objects/kube-objects.ts';
 import { type Chart, chartArchive, isLocal, type Manifest } from './addon.ts';
 
 // The files of an add-on on the controller: those of the project, and in an air-gapped cluster its downloads.
@@ -117,12 +117,6 @@ function contentOrigin(source: Chart | Manifest, inputs: Inputs): string {
 /** A run decrypts such a file. `hlb check` and `hlb collect` skip it, since they need no password for files. */
 export const isVaultText = (text: string): boolean => text.startsWith('$ANSIBLE_VAULT;');
 
-/** The API would reject such a Secret with an error that has the value. */
-const unquotedKeyIn = ({ data, stringData }: JsonObject): string | undefined =>
-  [data, stringData]
-    .flatMap((part) => (part !== undefined && isJsonObject(part) ? Object.entries(part) : []))
-    .find(([, value]) => value !== null && typeof value !== 'string')?.[0];
-
 /** An error never quotes the text, which may have a Secret. */
 export function objectsInText(name: string, text: string): Result<readonly JsonObject[], string> {
   // A failed download or export leaves an empty file, and hlb would delete the objects that it had.
@@ -135,11 +129,8 @@ export function objectsInText(name: string, text: string): Result<readonly JsonO
       return err(`${name} is for Kustomize. Save the output of "kubectl kustomize" in a file, and name that`);
     const lacking = ['apiVersion', 'kind', 'metadata.name'].find((field) => textAt(object, ...field.split('.')) === '');
     if (lacking !== undefined) return err(`${name}: object ${at + 1} has no "${lacking}"`);
-    const key = textAt(object, 'kind') === 'Secret' ? unquotedKeyIn(object) : undefined;
-    if (key !== undefined)
-      return err(
-        `${name}: the Secret ${textAt(object, 'metadata', 'name')} has no text in "${key}". Put the value in quotes`,
-      );
+    const unquoted = unquotedSecretIn(object);
+    if (unquoted !== undefined) return err(`${name}: ${unquoted}. Put the value in quotes`);
   }
   return ok(objects);
 }

@@ -90,6 +90,16 @@ export function withoutBookkeeping(object: JsonObject): JsonObject {
 
 export const isSecret = (object: JsonObject): boolean => textAt(object, 'kind').startsWith('Secret');
 
+/** Names a value of a Secret that is no text. The API would reject that Secret with an error that has the value. */
+export function unquotedSecretIn(object: JsonObject): string | undefined {
+  if (textAt(object, 'kind') !== 'Secret' || textAt(object, 'apiVersion') !== 'v1') return undefined;
+  const [key] =
+    ['data', 'stringData']
+      .flatMap((field) => Object.entries(objectAt(object, field)))
+      .find(([, value]) => value !== null && typeof value !== 'string') ?? [];
+  return key === undefined ? undefined : `the Secret ${textAt(object, 'metadata', 'name')} has no text in "${key}"`;
+}
+
 /** `kubectl apply` copies the whole definition into it, with the data of a Secret. */
 const lastApplied = 'metadata.annotations[kubectl.kubernetes.io/last-applied-configuration]';
 

@@ -7,6 +7,7 @@ import { hashOf } from '../../../host/content.ts';
 import { documentIn } from '../../kubeadm-config/fields.ts';
 import { helmComplaint } from '../../objects/helm.ts';
 import { scriptQuery } from '../../objects/kube-access.ts';
+import { unquotedSecretIn } from '../../objects/kube-objects.ts';
 import { downloadedText, downloadQuery } from '../../objects/manifest-source.ts';
 import type { Chart, Manifest } from '../addon.ts';
 import { objectsInFiles, objectsInText, type SourceFiles } from '../files.ts';
@@ -105,7 +106,7 @@ function replacedHooksOf({ hooks, namespace, info }: z.output<typeof Stored>): r
     .filter(({ id }) => !isCrd(id));
 }
 
-function renderingIn(fact: CommandFact, namespace: string): Rendering {
+export function renderingIn(fact: CommandFact, namespace: string): Rendering {
   const [shown, template, dryRun, ofCrdChart] = partsOf(fact);
   if (fact.code !== 0 || !shown || !template || !dryRun || !ofCrdChart)
     fail(`Helm cannot get the chart: ${helmComplaint(fact)}`);
@@ -117,8 +118,15 @@ function renderingIn(fact: CommandFact, namespace: string): Rendering {
     objectsInText('crds', `${crds}\n---\n${ofCrdChart.stdout}`),
     'The chart has a wrong definition',
   );
+  const objects = objectsInRendered(stored?.manifest ?? rest, namespace);
+  const hooks = (stored?.hooks ?? [])
+    .filter(({ events }) => events?.some((one) => one !== 'test'))
+    .flatMap(({ manifest }) => objectsInRendered(manifest, namespace));
+  const [unquoted] = [...objects, ...hooks].flatMap(({ object }) => unquotedSecretIn(object) ?? []);
+  if (unquoted !== undefined)
+    fail(`In the rendered chart, ${unquoted}. Its template must quote the value, as "| quote" does`);
   return {
-    objects: objectsInRendered(stored?.manifest ?? rest, namespace),
+    objects,
     crds: wantedIn(definitions, namespace),
     replacedHooks: stored ? replacedHooksOf(stored) : [],
     version: documentIn(shown.stdout, z.object({ version: z.coerce.string() }))?.version ?? '',

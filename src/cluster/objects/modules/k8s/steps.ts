@@ -16,6 +16,7 @@ import {
   parseJson,
   textAt,
   titleOf,
+  unquotedSecretIn,
   without,
   withoutBookkeeping,
 } from '../../kube-objects.ts';
@@ -197,6 +198,8 @@ function writes(task: Task, target: Target, earlier: readonly Step[]): readonly 
   const { object } = target;
   const title = titleOf(object);
   const name = nameOf(object);
+  const unquoted = unquotedSecretIn(object);
+  if (unquoted !== undefined) return [failed(`The definition is invalid: ${unquoted}. Put the value in quotes`)];
   if (name === '')
     return [
       textAt(object, 'metadata', 'generateName') === ''
