@@ -113,8 +113,8 @@ describe('a verb', () => {
 describe('the edit of the inventory after a verb', () => {
   const notes = 'w1 and w2 share a power supply\n';
 
-  async function edited(name: string, text: string, version?: string) {
-    const { dir, read } = await setupHlb({ [name]: text, 'NOTES.md': notes });
+  async function edited(name: string, text: string, version?: string, others: Record<string, string> = {}) {
+    const { dir, read } = await setupHlb({ ...others, [name]: text, 'NOTES.md': notes });
     const where = {
       sources: [dir],
       playbookDirs: [],
@@ -128,7 +128,7 @@ describe('the edit of the inventory after a verb', () => {
     const edit = version === undefined ? withoutHosts(inventory, ['w1']) : withVersion(inventory, version);
     await offerEdit(edit, { inventory, readInventory }, { yes: true, color: false }, { ...system, err });
     expect(await read('NOTES.md')).toBe(notes);
-    return { text: await read(name), said: said.join() };
+    return { text: await read(name), said: said.join(), read };
   }
 
   // «…» marks what must go.
@@ -148,12 +148,25 @@ describe('the edit of the inventory after a verb', () => {
 
   it('restores the file and warns if a range still has the host', async () => {
     const text = 'workers:\n  hosts:\n    w[1:3]:\n    w1: {a: 1}\n';
-    expect(await edited('a.yml', text)).toEqual({ text, said: expect.stringContaining('Remove w1 there') });
+    expect(await edited('a.yml', text)).toMatchObject({ text, said: expect.stringContaining('Remove w1 there') });
   });
 
   it('sets the version, and leaves comments alone', async () => {
     const text = (version: string) =>
       `all:\n  hosts: {a: }\n  vars:\n    # kubernetes_version: v1.1.1\n    other: {kubernetes_version: v1.34.9}\n    kubernetes_version: "${version}" # ours\n`;
     expect((await edited('a.yml', text('v1.34.9'), 'v1.35.1')).text).toBe(text('v1.35.1'));
+  });
+
+  it('leaves a version alone that group_vars overrides', async () => {
+    const text = 'all: {hosts: {a: }, vars: {kubernetes_version: v1.33.1}}\n';
+    const after = await edited('a.yml', text, 'v1.35.1', { 'group_vars/all.yml': 'kubernetes_version: v1.34.9\n' });
+    expect([after.text, await after.read('group_vars/all.yml')]).toEqual([text, 'kubernetes_version: v1.35.1\n']);
+  });
+
+  it('names the files in host_vars that a removed host leaves', async () => {
+    const others = { 'host_vars/w1.yml': 'a: 1\n', 'host_vars/w2.yml': 'a: 2\n' };
+    const { said, read } = await edited('a.yml', 'workers: {hosts: {w1: {b: 1}, w2: }}\n', undefined, others);
+    expect(said).toMatch(/The variables in \S*host_vars\/w1.yml remain/);
+    expect(await read('host_vars/w1.yml')).toBe('a: 1\n');
   });
 });

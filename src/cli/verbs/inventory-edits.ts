@@ -1,5 +1,6 @@
 import { isMap, isNode, isScalar, parseDocument, visit } from 'yaml';
 import { painter } from '../../core/paint.ts';
+import { hostLayers } from '../../project/inventory/layers.ts';
 import type { Inventory } from '../../project/inventory/model.ts';
 import { sourcesOf } from '../../project/inventory/sources.ts';
 import { localFiles } from '../../system/files.ts';
@@ -17,12 +18,20 @@ export interface Edit {
   readonly paths: readonly string[];
   readonly rewrite: (text: string) => string;
   readonly isDone: (inventory: Inventory) => boolean;
+  /** A sentence about what the edit leaves to the operator. */
+  readonly note?: string;
 }
 
-const versionsIn = ({ groups, hosts }: Inventory) =>
-  [...groups.values(), ...hosts.values()].flatMap(({ vars }) =>
-    vars.flatMap((one) => one.get('kubernetes_version')?.term ?? []),
-  );
+/** Returns the definitions that are in effect for some host. One that is always overridden may be shared with other clusters. */
+const versionsIn = (inventory: Inventory) => [
+  ...new Set(
+    [...inventory.hosts.keys()].flatMap((host) =>
+      hostLayers(inventory, host)
+        .flatMap((one) => one.get('kubernetes_version')?.term ?? [])
+        .slice(-1),
+    ),
+  ),
+];
 
 export const withVersion = (inventory: Inventory, version: string): Edit => ({
   task: `Set kubernetes_version to ${version}`,
@@ -38,7 +47,14 @@ export const withVersion = (inventory: Inventory, version: string): Edit => ({
 
 export function withoutHosts(inventory: Inventory, names: readonly string[]): Edit {
   const staying = [...inventory.hosts.keys()].filter((name) => !names.includes(name));
+  const ownFiles = names
+    .flatMap((name) => inventory.hosts.get(name)?.vars ?? [])
+    .flatMap((layer) => [...layer.values()].map(({ term }) => term.at.source.path))
+    .filter((path) => /(^|\/)host_vars\//.test(path));
   return {
+    ...(ownFiles.length > 0 && {
+      note: `The variables in ${[...new Set(ownFiles)].join(', ')} remain, and would apply to a new host of the same name. Delete them if you no longer need them.`,
+    }),
     task: `Remove ${names.join(', ')}`,
     paths: inventory.sources
       .flatMap((path) => sourcesOf(path, () => {}))
@@ -74,12 +90,13 @@ function withoutEntries(text: string, names: readonly string[]): string {
 
 /** Asks, edits, and reads the inventory back. If it does not say what it should, the files get their old text again. */
 export async function offerEdit(
-  { task, paths, rewrite, isDone }: Edit,
+  { task, paths, rewrite, isDone, note }: Edit,
   { inventory, readInventory }: Pick<Input, 'inventory' | 'readInventory'>,
   { yes, color }: Pick<PlayOptions, 'yes' | 'color'>,
   system: System,
 ): Promise<void> {
   if (isDone(inventory)) return;
+  if (note !== undefined) system.err.write(`${note}\n`);
   const files = [...new Set(paths)]
     .flatMap((path) => [localFiles.readFile(path) ?? []].flat().map((text) => ({ path, text })))
     .filter(({ text }) => rewrite(text) !== text);
