@@ -37,6 +37,12 @@
         joining: "{{ groups['joining'] | default([]) }}"
       run_once: true
 
+    - name: Check that no hand edit of the balancer would be erased
+      import_role:
+        name: balancer
+        tasks_from: edits
+      when: hlb_node.runs_balancer and join_node.joined and not hlb_node.skipped
+
 - name: Prepare the new control planes
   hosts: joining
   any_errors_fatal: true

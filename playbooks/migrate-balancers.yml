@@ -34,6 +34,14 @@
         installs: true
       register: migration
 
+    - name: Check that no hand edit of the balancer would be erased
+      import_role:
+        name: balancer
+        tasks_from: edits
+      vars:
+        balancer_placement: "{{ migration.from }}"
+      when: migration.moves
+
 - name: Fetch the new image or package
   hosts: "{{ hlb_cluster.patterns.nodes_and_balancers }}"
   any_errors_fatal: true

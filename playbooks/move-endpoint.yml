@@ -57,6 +57,14 @@
       register: move
       when: "'moving' in group_names"
 
+    - name: Check that no hand edit of the balancer would be erased
+      import_role:
+        name: balancer
+        tasks_from: edits
+      vars:
+        balancer_placement: "{{ move.old_balancer or hlb_cluster.lb_placement }}"
+      when: "'moving' in group_names and (move.opens_port or move.old_balancer != '')"
+
     - name: Check that an old endpoint that stays keeps its name in the certificates
       assert:
         that: not (keep_old_endpoint | default(false) | bool and drop_old_names | default(false) | bool)

@@ -80,6 +80,12 @@
           {{ inventory_hostname }} is not a node of the cluster yet.
           Join it with "hlb apply", or take it out of the inventory, then run this again
 
+    - name: Check that no hand edit of the balancer would be erased
+      import_role:
+        name: balancer
+        tasks_from: edits
+      when: hlb_node.runs_balancer
+
     - name: Disable the API server in the balancer
       haproxy_server:
         server: "{{ item }}"

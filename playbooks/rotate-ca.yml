@@ -35,6 +35,12 @@
         tasks_from: describe
       when: ca_rotation_plan.begins
 
+    - name: Check that no hand edit of the balancer would be erased
+      import_role:
+        name: balancer
+        tasks_from: edits
+      when: hlb_node.runs_balancer and inventory_hostname in ca_rotation_plan.hosts
+
 - name: Begin the rotation
   hosts: rotating
   any_errors_fatal: true

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../schemas/playbook.json
-# Makes the API balancer of every node list the control planes of the inventory.
+# Gives the API balancer of every node the control planes of the inventory, and its settings, such as "lb_idle_timeout".
 #
 #   hlb play update-backends.yml -i inventory
 #   hlb play update-backends.yml -i inventory --check      shows the changes, and whether the guards allow them
@@ -10,6 +10,8 @@
 #
 # On each node, the running haproxy validates the new configuration and loads it without closing its listener. If it then has no
 # live API server, the old configuration is restored and the rollout stops.
+#
+# A change that would erase a hand edit of haproxy's configuration is refused, unless "--allow drift/balancer" is given.
 #
 # To remove a control plane from every balancer, put it into the group "retiring" as well.
 
@@ -23,6 +25,7 @@
   # The hosts in "leaving" are being removed from the cluster, together with their balancers.
   hosts: "{{ hlb_cluster.patterns.nodes_and_balancers }}{{ ':!leaving' if 'leaving' in groups else '' }}"
   check_mode: true
+  any_errors_fatal: true
   tasks:
     # A balancer that gives no answer takes part in the rollouts, whose guard reports the cause.
     - name: Compare the balancer with the inventory
@@ -39,10 +42,16 @@
       set_fact:
         backends_due: "{{ hlb_node.runs_balancer and balancer_config.due | default(true) }}"
 
+    - name: Check that no hand edit of the balancer would be erased
+      import_role:
+        name: balancer
+        tasks_from: edits
+      when: backends_due and balancer_config.hand_edits | default([]) | length > 0
+
 - name: Update the API balancers
   hosts: "{{ hlb_cluster.patterns.nodes_and_balancers }}{{ ':!leaving' if 'leaving' in groups else '' }}"
   tasks:
-    - name: Add the new API servers to every balancer
+    - name: Give every balancer its settings and the new API servers
       when: hlb_node.runs_balancer
       rolling: &guarded
         when: backends_due

@@ -65,10 +65,9 @@ describe('the rules of the role due', () => {
     ]);
   });
 
-  it('report a balancer that differs, and a kubelet that does not answer', async () => {
-    const found = { balancer_config: { due: true }, due_kubelet: { problem: 'EOF' } };
+  it('report a kubelet that does not answer', async () => {
+    const found = { due_kubelet: { problem: 'EOF' } };
     const reasons = await reasonsAfter([{ set_fact: { ...answers, ...found } }, ...skipping(ofBridge)]);
-    expect(reasons).toContain('its balancer has other API servers than the inventory, or other settings');
     expect(reasons).toContainEqual(expect.stringContaining('"kubectl exec" fail: EOF. Check the port 10250'));
   });
 

@@ -12,14 +12,6 @@ export const outdatedBalancer = ({ differs }: Comparison): Work | undefined =>
       }
     : undefined;
 
-export const changedBalancer = ({ differs }: Comparison): Work | undefined =>
-  differs
-    ? {
-        playbook: 'update-backends.yml',
-        reason: 'its balancer has other API servers than the inventory, or other settings',
-      }
-    : undefined;
-
 export const LoadedBalancer = z.strictObject({
   /** Whether its configuration differs from the inventory. */
   differs: z.boolean(),

@@ -32,6 +32,9 @@ export const configName = 'haproxy.cfg';
 /** The name of the next configuration while haproxy validates it. An invalid file must never be reloaded. */
 export const candidateName = '.next.cfg';
 export const previousName = '.previous.cfg';
+/** A copy of the configuration that hlb wrote last, which shows the lines of a hand edit. */
+export const recordName = '.applied.cfg';
+export const testName = '.test.cfg';
 export const stateName = 'servers.state';
 export const socketName = 'admin.sock';
 /** The socket of haproxy's master process, which exists if haproxy was started with `-S`, as hlb's service is. */

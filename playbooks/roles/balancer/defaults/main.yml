@@ -14,6 +14,8 @@ balancer_replace: false
 balancer_migrates: false
 # Whether to write the configuration. A migration may have loaded it already.
 balancer_configures: true
+# Whether a new configuration may erase hand edits without "--allow drift/balancer".
+balancer_erases_edits: false
 # For config.yml: "compared" only reports whether a change is due.
 balancer_state: loaded
 # For clean.yml: the files of a balancer that has stopped.

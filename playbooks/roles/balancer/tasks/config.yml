@@ -11,4 +11,5 @@
     min_up: "{{ balancer_min_up }}"
     migrate: "{{ balancer_migrates }}"
     ca: "{{ balancer_ca or omit }}"
+    overwrite_edits: "{{ balancer_erases_edits }}"
   register: balancer_config

@@ -64,8 +64,8 @@
   when: due_migration is not skipped
 
 - name: Report a balancer that differs from the inventory
-  due_rule:
-    balancer_config: { differs: "{{ balancer_config.due }}" }
+  due:
+    findings: "{{ balancer_config.findings }}"
   when: balancer_config is not skipped
 
 - name: Report API servers that an interrupted run left drained

@@ -1,5 +1,7 @@
 import { endpointText } from '../../../core/address.ts';
 import { hashOf } from '../../../host/content.ts';
+import { startsSection } from '../../model/haproxy-sections.ts';
+import { haproxyDefaults, type Tuning } from '../../model/settings/haproxy.ts';
 import { shuttingDown, staleSessionsScript, starting, type SupportFile, waitingForEtcd } from './stale-sessions.ts';
 
 /** An API server behind the balancer. */
@@ -43,6 +45,10 @@ export interface BalancerConfig {
   readonly caFile?: string | undefined;
   /** The path of `sessionsScript`, as haproxy sees it. If absent, a server that is down keeps its sessions. */
   readonly scriptFile?: string;
+  /** Default: `haproxyDefaults`. */
+  readonly tuning?: Tuning;
+  /** Renders the text of the versions of hlb that had no `tuning`, so that a balancer that they have written stays as it is. */
+  readonly hasEarlierDefaults?: boolean | undefined;
 }
 
 export const backendName = 'apiservers';
@@ -68,7 +74,8 @@ export const oldestVersion: HaproxyVersion = { major: 2, minor: 4 };
  * Returns the text of a balancer's configuration. Each of these settings prevents an observed failure of a node's API
  * access:
  * - `noreuseport`: two balancers share a port and answer in turns;
- * - `hard-stop-after`: watches keep old workers alive;
+ * - `hard-stop-after`: watches keep old workers alive, which no longer check their servers;
+ * - TCP keepalives and the `-fin` timeouts: with a long idle timeout, dead peers would hold their connections for hours;
  * - the state file: a dead server counts as up after each reload;
  * - `monitor fail`: the health endpoint reports ready although no server is;
  * - `maxconn` for each frontend, `inspect-delay` and `timeout http-request`: any user of the node can fill the balancer with
@@ -102,6 +109,17 @@ export function writtenHash(text: string): string | undefined {
   return at === -1 ? undefined : hashOf('sha256', lines.with(at, hashPlace).join('\n'));
 }
 
+/** Returns the hash that a text would serve. After a hand edit, it is still that of the text that hlb wrote. */
+export const declaredHash = (text: string): string | undefined =>
+  /"([\da-f]{64})"/.exec(text.split('\n').find(isServedLine) ?? '')?.[1];
+
+export const isServedLine = (line: string): boolean => servedLine.test(line);
+
+const heading = '# Written by hlb from the settings lb_* of the inventory. "hlb plan" reports hand edits.';
+const earlierHeading = '# Written by hlb. Changes by hand are seen as a difference and replaced.';
+
+export const hasEarlierDefaults = (text: string): boolean => text.split('\n').includes(earlierHeading);
+
 /** Returns the addresses where the clients reach the API, in a text that `renderConfig` has written. */
 export function bindsIn(text: string): readonly string[] {
   const [, lines = ''] = /^frontend api\n((?: {2}bind .*\n)+)/m.exec(text) ?? [];
@@ -117,7 +135,12 @@ const hashPlace = '#hash#';
 const servedLine = /^ {2}http-request return .* if \{ path \/hlb-config \}$/;
 
 function linesOf(config: BalancerConfig): readonly string[] {
-  const { aliveStatuses } = config;
+  const { aliveStatuses, maxConnections } = config;
+  const isEarlier = config.hasEarlierDefaults === true;
+  const tuning = isEarlier ? earlierDefaults : (config.tuning ?? haproxyDefaults);
+  const unlessEarlier = (...lines: readonly string[]) => (isEarlier ? [] : lines);
+  const extra = (place: keyof Tuning['lb_extra_lines']) => extraLines(tuning.lb_extra_lines[place]);
+  const hasMetrics = tuning.lb_metrics_port !== 0;
   // Sorted, so that the same servers in another order give the same configuration and need no reload.
   const servers = config.servers.toSorted((one, other) => (one.name < other.name ? -1 : 1));
   const expect =
@@ -127,29 +150,33 @@ function linesOf(config: BalancerConfig): readonly string[] {
   const tls =
     config.caFile === undefined ? 'check-ssl verify none' : `check-ssl verify required ca-file ${config.caFile}`;
   return [
-    '# Written by hlb. Changes by hand are seen as a difference and replaced.',
+    isEarlier ? earlierHeading : heading,
     'global',
-    '  log stdout format raw local0',
-    `  maxconn ${2 * config.maxConnections}`,
+    ...(tuning.lb_log === 'none' ? [] : ['  log stdout format raw local0']),
+    `  maxconn ${2 * maxConnections + (hasMetrics ? metricsConnections : 0)}`,
     '  noreuseport',
-    '  hard-stop-after 10m',
+    `  hard-stop-after ${tuning.lb_hard_stop_after}`,
     `  stats socket ${config.socket} mode 600 level admin expose-fd listeners`,
     `  server-state-file ${config.stateFile}`,
     ...(config.scriptFile === undefined ? [] : [`  lua-load ${config.scriptFile}`]),
+    ...extra('global'),
     'defaults',
     '  log global',
     '  mode tcp',
-    `  maxconn ${config.maxConnections}`,
-    '  timeout connect 2s',
-    '  timeout client 15m',
-    '  timeout server 15m',
-    '  timeout check 2s',
+    `  maxconn ${maxConnections}`,
+    `  timeout connect ${tuning.lb_connect_timeout}`,
+    `  timeout client ${tuning.lb_idle_timeout}`,
+    `  timeout server ${tuning.lb_idle_timeout}`,
+    `  timeout check ${tuning.lb_check_timeout}`,
+    ...unlessEarlier(...deadPeers),
     '  retries 2',
     '  option redispatch',
     '  load-server-state-from-file global',
+    ...extra('defaults'),
     'frontend health',
     `  bind 127.0.0.1:${config.healthPort}`,
     '  mode http',
+    ...unlessEarlier('  no log'),
     '  timeout client 10s',
     '  timeout http-request 2s',
     '  monitor-uri /healthz',
@@ -160,7 +187,9 @@ function linesOf(config: BalancerConfig): readonly string[] {
     ...[endpointText(config.bind, config.port), ...(config.formerBinds ?? [])].map((place) => `  bind ${place}`),
     '  tcp-request inspect-delay 3s',
     '  tcp-request content reject unless { req.len gt 0 }',
+    ...unlessEarlier(...logLines[tuning.lb_log]),
     `  default_backend ${backendName}`,
+    ...extra('frontend'),
     `backend ${backendName}`,
     '  balance leastconn',
     ...(config.scriptFile === undefined ? [] : lastResort),
@@ -172,9 +201,57 @@ function linesOf(config: BalancerConfig): readonly string[] {
     `  http-check expect error-status L7STS on-error ${waitingForEtcd} ! string [-]etcd`,
     `  http-check expect ${expect}`,
     `  default-server inter 2s fastinter 500ms downinter 2s fall 2 rise 2 check ${tls}`,
+    // A `default-server` applies only to the servers below it.
+    ...extra('backend'),
     ...servers.map((server) => `  server ${server.name} ${endpointText(server.address, server.port)}`),
+    ...(hasMetrics ? metricsLines(endpointText(tuning.lb_metrics_address, tuning.lb_metrics_port)) : []),
+    ...extra('sections'),
   ];
 }
+
+const earlierDefaults: Tuning = { ...haproxyDefaults, lb_idle_timeout: '15m' };
+
+/** The connection of a peer that has vanished ends after a minute. */
+const deadPeers = [
+  '  timeout client-fin 30s',
+  '  timeout server-fin 30s',
+  ...['clitcpka', 'srvtcpka'].flatMap((side) => [
+    `  option ${side}`,
+    `  ${side}-idle 30s`,
+    `  ${side}-intvl 10s`,
+    `  ${side}-cnt 3`,
+  ]),
+];
+
+/** `dontlognull` leaves out probes of the port, which send nothing. */
+const connectionLog = ['  option tcplog', '  option dontlognull'];
+const logLines: Readonly<Record<Tuning['lb_log'], readonly string[]>> = {
+  connections: connectionLog,
+  errors: [...connectionLog, '  option dontlog-normal'],
+  none: [],
+};
+
+/** They come on top of the other frontends' connections, so that no client of the metrics can crowd out one of the API. */
+const metricsConnections = 20;
+
+/** With `transparent`, haproxy also starts while the host does not have the address yet. */
+const metricsLines = (endpoint: string): readonly string[] => [
+  'frontend metrics',
+  `  bind ${endpoint} transparent`,
+  '  mode http',
+  '  no log',
+  `  maxconn ${metricsConnections}`,
+  '  timeout client 10s',
+  '  timeout http-request 2s',
+  '  http-request use-service prometheus-exporter if { path /metrics }',
+];
+
+export const extraMarks = { begin: '  # lb_extra_lines', end: '  # end of lb_extra_lines' } as const;
+
+const extraLines = (lines: readonly string[] = []): readonly string[] =>
+  lines.length === 0
+    ? []
+    : [extraMarks.begin, ...lines.map((line) => (startsSection(line) ? line : `  ${line}`)), extraMarks.end];
 
 /**
  * Returns the format of `/hlb-servers`, such as `2 cp1=1 cp2=0 cp3=1`: the number of servers that are up, and the state

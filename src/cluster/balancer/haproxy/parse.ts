@@ -1,6 +1,7 @@
 import { endpointText } from '../../../core/address.ts';
 import { ok, type Result } from '../../../core/result.ts';
 import type { Source } from '../../../core/source.ts';
+import { sectionKinds } from '../../model/haproxy-sections.ts';
 import { type Line, linesOf, type Problem, problem } from './words.ts';
 
 /** One section of an haproxy configuration. */
@@ -15,28 +16,6 @@ export interface Section {
   readonly defaults: Section | undefined;
 }
 
-/** The keywords that start a section, up to haproxy 3.4. */
-const sectionKinds = new Set([
-  'global',
-  'defaults',
-  'frontend',
-  'backend',
-  'listen',
-  'peers',
-  'resolvers',
-  'userlist',
-  'mailers',
-  'cache',
-  'program',
-  'http-errors',
-  'ring',
-  'log-forward',
-  'log-profile',
-  'fcgi-app',
-  'crt-store',
-  'traces',
-  'acme',
-]);
 const proxyKinds = new Set(['frontend', 'backend', 'listen']);
 
 /** Parses any haproxy configuration into sections. The error names the first line that cannot be interpreted. */

@@ -1,4 +1,5 @@
 import { bindsIn } from './config.ts';
+import { withBinds } from './lines.ts';
 import { podLayout } from '../../model/balancer-layout.ts';
 
 /**
@@ -24,11 +25,14 @@ export const standIn = {
  */
 export function standInConfig(balancerConfig: string, inContainer: boolean): string {
   const [user, group] = inContainer ? ['uid 99', 'gid 99'] : ['user haproxy', 'group haproxy'];
-  // ctr gives a container 1024 open files, and haproxy needs two for each connection. The second limit is that of a frontend.
-  const limits = inContainer ? ['480', '460'] : [];
-  return balancerConfig
+  // ctr gives a container 1024 open files, and haproxy needs two for each connection. Limits below "defaults" are those of frontends.
+  const limited = (limit: string, at: number, text: string): string =>
+    inContainer ? String(Math.min(Number(limit), at < text.indexOf('\ndefaults\n') ? 480 : 460)) : limit;
+  // The balancer that is replaced may be unable to hand over the port of its metrics.
+  const isNeeded = (section: string): boolean => section === 'frontend api' || section === 'frontend health';
+  return withBinds(balancerConfig, standIn.name, ({ section, text }) => (isNeeded(section) ? text : undefined))
     .replace(/^ {2}stats socket \S+/m, `  ${user}\n  ${group}\n  stats socket ${standIn.socket} ${user}`)
-    .replaceAll(/(?<=^ {2}maxconn ).*/gm, (limit) => limits.shift() ?? limit)
+    .replaceAll(/(?<=^ {2}maxconn )\d+/gm, limited)
     .replace(/^ {2}hard-stop-after .*/m, '  hard-stop-after 30s')
     .replace(/(?<=^frontend health\n {2}bind ).*/m, `127.0.0.1:${standIn.healthPort}`);
 }

@@ -4,13 +4,17 @@ import { answerText } from '../haproxy/balancer-status.ts';
 import { clusterCaQuery } from '../../model/certificate.ts';
 import { bindsIn, configHash, parseVersion, renderConfig, versionProblem } from '../haproxy/config.ts';
 import { listenersIn } from '../haproxy/parse.ts';
+import { balancerWork, erasedEdits } from '../config-rules.ts';
+import { Finding, onHost } from '../../model/finding.ts';
 import { port } from '../../../host/ask.ts';
 import type { Observation } from '../../../host/observation.ts';
 
 import { defineModule, type Plan, type Seen } from '../../../modules/contract/define.ts';
 import { plan, refuse } from '../../../modules/contract/plan.ts';
 import { type Params, params } from './haproxy_config/params.ts';
-import { configPath, foreignProblem, serversOf, usersQuery } from './haproxy_config/servers.ts';
+import { compared, editsBackup, mayErase, recordQueries, withDefaults } from './haproxy_config/compared.ts';
+import { testStart } from './haproxy_config/test-start.ts';
+import { configPath, foreignProblem, misreadProblem, serversOf, usersQuery } from './haproxy_config/servers.ts';
 import {
   configOf,
   configQuery,
@@ -22,6 +26,7 @@ import {
   supportQueries,
   prepareMigration,
   queries,
+  record,
   reloadWarnings,
   type Running,
   runningOf,
@@ -38,7 +43,7 @@ function settled(p: Params, seen: Seen): Params {
   const current = currentText(p, seen);
   const found = serversOf(p, seen, current);
   const servers = found.ok ? [...found.value] : p.servers;
-  return { ...withCa(p, seen, current), servers, formerBinds: keptBinds(p, current) };
+  return withDefaults({ ...withCa(p, seen, current), servers, formerBinds: keptBinds(p, current) }, seen);
 }
 
 /** Returns where the current configuration listens for clients on the same address, but on another port. */
@@ -64,11 +69,30 @@ function loading(p: Params, seen: Seen): Plan {
   if (!found.ok)
     return refuse(found.error, { help: 'Repair the balancer of this node first, or give the whole list in "servers"' });
   const next = settled(p, seen);
+  const misread = misreadProblem(next, renderConfig(configOf(next)));
+  if (misread !== undefined) return refuse(misread, { help: 'Correct "lb_extra_lines" in the inventory' });
   const running = runningOf(p, seen);
   const theirs = foreignFile(p, seen);
   if (theirs !== undefined) return planForForeign(next, seen, theirs, running);
-  return running === undefined ? planForStopped(next, seen) : planForRunning(next, seen, running);
+  const { edits, isPending } = comparison(p, seen);
+  if (edits.length > 0 && !mayErase(p) && running !== undefined)
+    return isPending ? editsRefusal(p, seen) : completed(next, seen, 'the hand edits of the configuration stay');
+  const made = running === undefined ? planForStopped(next, seen) : planForRunning(next, seen, running);
+  if (edits.length === 0 || made.kind === 'refuse') return made;
+  // A hand edit may be the reason why the balancer does not run, and the node has no API without it.
+  const { change, warning } = editsBackup(p);
+  return { ...made, changes: [change, ...made.changes], warnings: [...made.warnings, warning] };
 }
+
+const comparison = (p: Params, seen: Seen) => compared(settled(p, seen), p.servers, seen);
+
+function editsRefusal(p: Params, seen: Seen): Plan {
+  const { reason, help } = erasedEdits(comparison(p, seen));
+  return refuse(reason, { help });
+}
+
+const keepsEdits = (p: Params, seen: Seen): boolean =>
+  !mayErase(p) && runningOf(p, seen) !== undefined && comparison(p, seen).edits.length > 0;
 
 const isCurrent = (p: Params, seen: Seen): boolean => currentText(p, seen) === renderConfig(configOf(p));
 
@@ -120,7 +144,8 @@ function planForRunning(p: Params, seen: Seen, { container }: NonNullable<Runnin
     });
   }
   if (isServed(p, seen) && isCurrent(p, seen)) return completed(p, seen, 'the balancer serves this configuration');
-  return plan([...examine(p, container), ...trial(p, seen), update(p, seen, container)], {
+  const checks = [...examine(p, container), ...testStart(p, seen, container), ...trial(p, seen)];
+  return plan([...checks, update(p, seen, container), record(p)], {
     warnings: [...reloadWarnings(p, seen), ...(listensElsewhere(p, seen) ? [elsewhere(p)] : [])],
   });
 }
@@ -173,22 +198,33 @@ export default defineModule({
     hash: z.string().meta({ description: 'Answer of /hlb-config after the configuration is loaded' }),
     servers: z.array(z.string()).meta({ description: 'Names of the servers' }),
     due: z.boolean().meta({ description: 'With `compared`: whether `loaded` would change anything' }),
+    hand_edits: z.array(z.string()).meta({ description: 'With `compared`: the lines that were changed by hand' }),
+    findings: z.array(Finding).meta({ description: 'With `compared`: what `hlb plan` lists' }),
   }),
   convergence: () => 'converges',
   observe: (p, seen) => [
     ...queries(p, seen),
     ...portQueries(p, seen),
+    ...recordQueries(p, seen),
     ...(seen.maybe(clusterCaQuery) === undefined ? [] : supportQueries(withCa(p, seen, undefined))),
   ],
   plan: (p, seen) => {
+    if (p.state === 'unedited')
+      return keepsEdits(p, seen) ? editsRefusal(p, seen) : plan([], { why: 'no hand edit is at risk' });
     const made = loading(p, seen);
-    return p.state === 'compared' && made.kind === 'plan' ? plan([], { why: 'comparing changes nothing' }) : made;
+    const onlyReports = p.state === 'compared' && (made.kind === 'plan' || keepsEdits(p, seen));
+    return onlyReports ? plan([], { why: 'comparing changes nothing' }) : made;
   },
-  result: (p, seen) => {
+  result: (p, seen, _plan, _done, _inputs, { host, diff }) => {
     const own = settled(p, seen);
     const made = p.state === 'compared' ? loading(p, seen) : undefined;
+    const due = made !== undefined && (made.kind === 'refuse' || made.changes.length > 0);
+    const found = made && comparison(p, seen);
+    const work = found && balancerWork(found, { isDue: due, mayErase: mayErase(p), node: p.node, showsDiffs: diff });
     return {
-      due: made !== undefined && (made.kind === 'refuse' || made.changes.length > 0),
+      due,
+      hand_edits: found?.edits.map(({ reason }) => reason) ?? [],
+      findings: onHost(host, work ?? []),
       path: configPath(p),
       hash: configHash(configOf(own)),
       servers: own.servers.map((one) => one.name),
@@ -200,6 +236,6 @@ export default defineModule({
       ? ['balancer']
       : ['nothing'],
   mayDisrupt: () => ['nothing'],
-  lists: (p, seen) => settled(p, seen).servers,
+  lists: (p, seen) => (keepsEdits(p, seen) ? undefined : settled(p, seen).servers),
   mayList: (p) => (p === undefined || p.keep_loaded ? 'unknown' : p.servers),
 });

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { defaultPlace } from '../balancer-place.ts';
 import { haproxyTag, kubeVipImage } from '../image-name.ts';
+import { HaproxySettings } from './haproxy.ts';
 import { address, addressOrEmpty, bool, endpointOrEmpty, filledText, port, text } from './types.ts';
 import { nextRun, setting } from './setting.ts';
 
@@ -65,6 +66,7 @@ export const balancers = {
     }),
   },
   ofHost: {
+    ...HaproxySettings.shape,
     vip_interface: setting(text.default(''), {
       description:
         'The interface on which a control plane announces "vip_address". If empty, the one on its network, or else that of "node_address".',

@@ -12,8 +12,10 @@ import { BridgeService, lostBridgeService } from '../../network/bridge-service.t
 const params = z.strictObject({
   join_tokens: optional(computed(JoinTokens), 'What `kubeadm_token` has found'),
   balancer_process: optional(computed(Comparison), 'Whether `balancer_migration` would replace the balancer'),
-  balancer_config: optional(computed(Comparison), 'Whether `haproxy_config` would change the balancer'),
-  balancer_servers: optional(computed(balancer.LoadedBalancer), 'The same, with the drained and the ready API servers'),
+  balancer_servers: optional(
+    computed(balancer.LoadedBalancer),
+    'Whether `haproxy_config` would change the balancer, and its drained and ready API servers',
+  ),
   kubelet: optional(computed(AskedKubelet), 'The problem of `kubelet_info`, and the findings that may explain it'),
   kube_vip: optional(computed(Comparison), 'Whether the manifest of kube-vip would change'),
   bridge_service: optional(computed(BridgeService), 'Whether the service hlb-pod-network or its files would change'),
@@ -36,7 +38,6 @@ export default defineStep({
     const work = [
       p.join_tokens && leftJoinTokens(p.join_tokens),
       p.balancer_process && balancer.outdatedBalancer(p.balancer_process),
-      p.balancer_config && balancer.changedBalancer(p.balancer_config),
       p.balancer_servers && balancer.drainedServers(p.balancer_servers),
       p.kubelet && unreachableKubelet(p.kubelet, host),
       p.kube_vip && balancer.changedKubeVip(p.kube_vip),

@@ -73,8 +73,8 @@ changes:
     quiet: true
   - kind: write-file
     path: /etc/haproxy-apiserver-lb/haproxy.cfg
-    content: |
-      # Written by hlb. Changes by hand are seen as a difference and replaced.
+    content: &config |
+      # Written by hlb from the settings lb_* of the inventory. "hlb plan" reports hand edits.
       global
         log stdout format raw local0
         maxconn 4200
@@ -88,26 +88,39 @@ changes:
         mode tcp
         maxconn 2100
         timeout connect 2s
-        timeout client 15m
-        timeout server 15m
+        timeout client 24h
+        timeout server 24h
         timeout check 2s
+        timeout client-fin 30s
+        timeout server-fin 30s
+        option clitcpka
+        clitcpka-idle 30s
+        clitcpka-intvl 10s
+        clitcpka-cnt 3
+        option srvtcpka
+        srvtcpka-idle 30s
+        srvtcpka-intvl 10s
+        srvtcpka-cnt 3
         retries 2
         option redispatch
         load-server-state-from-file global
       frontend health
         bind 127.0.0.1:16444
         mode http
+        no log
         timeout client 10s
         timeout http-request 2s
         monitor-uri /healthz
         monitor fail if { nbsrv(apiservers) lt 1 }
-        http-request return status 200 content-type text/plain string "f5753ca46141e76a195066acb9d59ef31a5da58fb168f0309a83d166c34a1161" if { path /hlb-config }
+        http-request return status 200 content-type text/plain string "18906d27026e91ddf73f8f9601190317e34af0602f07741737e287cc0bebf577" if { path /hlb-config }
         http-request return status 200 content-type text/plain lf-string "%[nbsrv(apiservers)] cp1=%[srv_is_up(apiservers/cp1)]" if { path /hlb-servers }
       frontend api
         bind 127.0.0.1:16443
         bind 127.0.0.1:17443
         tcp-request inspect-delay 3s
         tcp-request content reject unless { req.len gt 0 }
+        option tcplog
+        option dontlognull
         default_backend apiservers
       backend apiservers
         balance leastconn
@@ -122,3 +135,8 @@ changes:
         default-server inter 2s fastinter 500ms downinter 2s fall 2 rise 2 check check-ssl verify none
         server cp1 192.0.2.11:6443
     mode: "0644"
+  - kind: write-file
+    path: /etc/haproxy-apiserver-lb/.applied.cfg
+    content: *config
+    mode: "0644"
+    quiet: true

@@ -41,9 +41,9 @@ const config = (servers: string): object => ({
 const noMaster = { ask: { kind: 'file', path: '/run/haproxy-apiserver-lb/master.sock' }, fact: { exists: false } };
 
 function change(came: ReturnType<typeof runCase>): Change {
-  const last = came.plan?.kind === 'plan' ? came.plan.changes.at(-1) : undefined;
-  if (last === undefined) throw new Error('The module planned nothing');
-  return last;
+  const update = came.plan?.kind === 'plan' ? came.plan.changes.at(-2) : undefined;
+  if (update === undefined) throw new Error('The module planned nothing');
+  return update;
 }
 
 describe('haproxy_config', () => {
@@ -108,7 +108,7 @@ describe('haproxy_config', () => {
     ];
     const servers = [{ name: 'cp4', address: '192.0.2.14' }];
     const came = onService({ servers }, facts);
-    const update = came.changes?.at(-1);
+    const update = came.changes?.at(-2);
     const ready = ['192.0.2.11', '192.0.2.12'].map((address) =>
       expect.objectContaining({ url: `https://${address}:6443/readyz`, statuses: [200] }),
     );
@@ -118,7 +118,7 @@ describe('haproxy_config', () => {
     expect(taken?.restore).toMatchObject([
       { kind: 'transaction', do: [{ kind: 'wait-until' }, { kind: 'copy-path' }, {}] },
     ]);
-    expect(onService({ servers, min_up: 0 }, facts).changes?.at(-1)).not.toHaveProperty('undoIf');
+    expect(onService({ servers, min_up: 0 }, facts).changes?.at(-2)).not.toHaveProperty('undoIf');
   });
 
   it('waits long enough for every new health check to fail, if the checks have changed', () => {
@@ -147,7 +147,7 @@ describe('haproxy_config', () => {
     });
     const haproxy = { ask: { kind: 'haproxy' }, fact: { answers: ['', '', ''] } };
     const looks = (before: object, params = {}): unknown =>
-      onService({ servers, ...params }, [before, noMaster, haproxy]).changes?.at(-1);
+      onService({ servers, ...params }, [before, noMaster, haproxy]).changes?.at(-2);
     const verified = (times: number): object => ({ verify: [{}, { until: { kind: 'successive', times } }, {}] });
     expect(looks(written({}))).toMatchObject(verified(3));
     expect(looks(written({ caFile: '/etc/other.crt' }), { validate_certs: false })).toMatchObject(verified(15));
@@ -170,9 +170,9 @@ describe('haproxy_config', () => {
       haproxy,
     ]);
     const kinds = came.changes?.map((one) => one['kind']);
-    expect(kinds?.slice(-3)).toEqual(['run', 'wait-until', 'transaction']);
+    expect(kinds?.slice(-4, -1)).toEqual(['run', 'wait-until', 'transaction']);
     const asked = { kind: 'http', statuses: [200, 401], verifyTls: true, serverName: 'kubernetes' };
-    expect(came.changes?.at(-2)).toMatchObject({
+    expect(came.changes?.at(-3)).toMatchObject({
       until: {
         kind: 'count',
         least: 2,
@@ -305,7 +305,7 @@ describe('haproxy_config', () => {
         { ask: { kind: 'port', port: 17443 }, fact: { listeners } },
         { ask: { kind: 'command' }, fact: { stdout: users } },
       ]);
-    const binds = (came: ReturnType<typeof on>) => JSON.stringify(came.changes).match(/bind 127.0.0.1:\d+443/g);
+    const binds = (came: ReturnType<typeof on>) => JSON.stringify(came.changes?.at(-1)).match(/bind 127.0.0.1:\d+443/g);
     const both = on({ keep_loaded: true }, [], '');
     expect(binds(both)).toEqual(['bind 127.0.0.1:17443', 'bind 127.0.0.1:16443']);
     expect(both.disrupts).toEqual(['nothing']);
@@ -342,6 +342,7 @@ describe('haproxy_config', () => {
       'write-file /etc/kubernetes/haproxy/servers.state',
       `write-file /etc/kubernetes/haproxy/${sessionsScript.name}`,
       'write-file /etc/kubernetes/haproxy/haproxy.cfg',
+      'write-file /etc/kubernetes/haproxy/.applied.cfg',
     ];
     expect(beside([])).toEqual(files);
     const container = { id: 'c1', name: 'haproxy', state: 'running', pid: 7 };

@@ -7,7 +7,6 @@ import { lostBridgeService } from '../../../../src/cluster/network/bridge-servic
 describe('a comparison', () => {
   it.each([
     ['the process of a balancer', 'migrate-balancers.yml', balancer.outdatedBalancer],
-    ['the configuration of a balancer', 'update-backends.yml', balancer.changedBalancer],
     ['kube-vip', 'configure.yml', balancer.changedKubeVip],
     ['the directory of the socket', 'bootstrap.yml', balancer.lostSocketDirectory],
   ])('of %s makes %s due only if it differs', (_subject, playbook, rule) => {

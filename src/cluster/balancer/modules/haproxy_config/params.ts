@@ -10,6 +10,13 @@ import {
   required,
   withDefault,
 } from '../../../../modules/contract/params.ts';
+import { computed } from '../../../model/params.ts';
+import { HaproxySettings } from '../../../model/settings/haproxy.ts';
+import { NodeModel } from '../../../model/settings/model.ts';
+
+const Node = HaproxySettings.extend(
+  NodeModel.pick({ allow: true, node_address: true, is_node: true, is_control_plane: true }).shape,
+);
 
 const server = z.strictObject({
   name: filledText().refine((name) => /^[A-Za-z0-9_.-]+$/.test(name), {
@@ -22,7 +29,11 @@ const server = z.strictObject({
 /** The parameters of `haproxy_config`. */
 export const params = z
   .strictObject({
-    state: withDefault(choice(['loaded', 'compared']), 'loaded', '`compared` only reports whether a change is `due`'),
+    state: withDefault(
+      choice(['loaded', 'compared', 'unedited']),
+      'loaded',
+      '`compared` only reports whether a change is `due`. `unedited` only fails if a later change would erase hand edits',
+    ),
     placement: withDefault(
       choice(['static_pod', 'service', 'external']),
       'static_pod',
@@ -48,7 +59,18 @@ export const params = z
       'Further ports to listen on, for clients that still use them',
     ),
     health_port: withDefault(int({ min: 1, max: 65535 }), 16444, 'Port of /healthz and /hlb-config on the loopback'),
-    max_connections: withDefault(int({ min: 10 }), 2100, 'Maximum number of simultaneous connections'),
+    max_connections: optional(
+      int({ min: 10 }),
+      'Maximum number of simultaneous connections, instead of `lb_max_connections`',
+    ),
+    node: optional(computed(Node), 'The host as the inventory describes it, with settings such as `lb_idle_timeout`', {
+      variable: 'hlb_node',
+    }),
+    overwrite_edits: withDefault(
+      bool(),
+      false,
+      'Erase hand edits of the configuration, as `--allow drift/balancer` does',
+    ),
     alive_statuses: withDefault(
       z.array(int()).refine((codes) => !codes.includes(403), {
         error: '403 is what an API server answers that has joined by half: it must not count as alive',
@@ -99,4 +121,6 @@ export const params = z
 export type Params = z.output<typeof params> & {
   /** The addresses of `other_ports`, and those that `keep_loaded` keeps. */
   readonly formerBinds?: readonly string[];
+  /** Set if an earlier version of hlb wrote the configuration, and the inventory has no setting of haproxy. */
+  readonly hasEarlierDefaults?: boolean;
 };

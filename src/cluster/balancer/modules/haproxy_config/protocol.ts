@@ -16,8 +16,10 @@ import {
   layoutOf,
   masterSocketName,
   previousName,
+  recordName,
   stateName,
 } from '../../../model/balancer-layout.ts';
+import { tuningOf } from '../../../model/settings/haproxy.ts';
 import { isPackagedBalancer, packagedQueries, packagedService } from '../../haproxy/packaged-service.ts';
 import { manifestQuery, mountedFile } from '../../haproxy/pod-manifest.ts';
 import { statesFor } from '../../haproxy/servers-state.ts';
@@ -36,6 +38,7 @@ import { listedIn, loadedQueries } from './servers.ts';
 
 export function configOf(p: Params): BalancerConfig {
   const { inside } = layoutOf(p.placement);
+  const tuning = tuningOf(p.node ?? {});
   return {
     servers: p.servers,
     bind: p.bind,
@@ -44,10 +47,12 @@ export function configOf(p: Params): BalancerConfig {
     healthPort: p.health_port,
     socket: socketOf(p),
     stateFile: `${inside}/${stateName}`,
-    maxConnections: p.max_connections,
+    maxConnections: p.max_connections ?? tuning.lb_max_connections,
     aliveStatuses: p.alive_statuses,
     scriptFile: `${inside}/${sessionsScript.name}`,
     caFile: caPath(p),
+    tuning,
+    hasEarlierDefaults: p.hasEarlierDefaults,
   };
 }
 
@@ -96,8 +101,8 @@ export const lostSupportFiles = (p: Params, seen: Seen): readonly Change[] =>
 const placeOf = ({ address, port }: Server): string => endpointText(address, port);
 
 /** Returns the path of a file in the balancer's directory, as the host sees it. */
-const onHost = (p: Params, name: string): string => `${layoutOf(p.placement).directory}/${name}`;
-const inHaproxy = (p: Params, name: string): string => `${layoutOf(p.placement).inside}/${name}`;
+export const onHost = (p: Params, name: string): string => `${layoutOf(p.placement).directory}/${name}`;
+export const inHaproxy = (p: Params, name: string): string => `${layoutOf(p.placement).inside}/${name}`;
 
 export const configQuery = (p: Params) => file(onHost(p, configName), { hashes: ['sha256'], contentLimit: 256 * 1024 });
 const stateQuery = (p: Params) => haproxy(socketOf(p), ['show servers state']);
@@ -113,7 +118,7 @@ export type Container = ContainersFact['containers'][number];
  * Runs a command in the balancer's container, so that the same binary as in use reports its version and validates the
  * configuration.
  */
-function inPlace(container: Container | undefined, argv: readonly string[]): readonly string[] {
+export function inPlace(container: Container | undefined, argv: readonly string[]): readonly string[] {
   return container === undefined ? argv : crictlWords('exec', container.id, ...argv);
 }
 
@@ -208,10 +213,15 @@ function loaded(p: Params, hash: string, container: Container | undefined): Wait
   const answers = servesHash(p, hash);
   const same =
     container === undefined ? [] : [{ kind: 'path', path: `/proc/${container.pid}`, present: true } as const];
-  return waitFor(p, `wait until haproxy serves the configuration ${hash.slice(0, 12)}`, {
+  const wait = waitFor(p, `wait until haproxy serves the configuration ${hash.slice(0, 12)}`, {
     kind: 'all',
     of: [...same, { kind: 'successive', times: 3, of: answers }],
   });
+  const log =
+    container === undefined
+      ? ['journalctl', '--unit', p.unit, '--lines', '100', '--output', 'cat', '--no-pager']
+      : crictlWords('logs', '--tail', '100', container.id);
+  return { ...wait, onTimeout: ['sh', '-c', '"$@" 2>&1 | grep -F "[ALERT]" | tail -n 5', 'sh', ...log] };
 }
 
 export const currentText = (p: Params, seen: Seen): string | undefined => fileText(seen(configQuery(p)));
@@ -221,7 +231,7 @@ function checksOf(text: string): string {
   return text
     .split('\n')
     .map((line) => line.trim())
-    .filter((line) => /^(option httpchk|http-check|default-server)\b/.test(line))
+    .filter((line) => /^(option httpchk|http-check|default-server|timeout (check|connect))\b/.test(line))
     .join('\n');
 }
 
@@ -241,9 +251,13 @@ function isFollowed(p: Params, former = ''): boolean {
  * Returns how many checks in a row, 200 ms apart, must find the servers up. If the former results are not valid, the
  * time is long enough for each health check to fail twice (inter 2 s, fastinter 500 ms).
  */
-function looks(p: Params, former: string | undefined): number {
+export function looks(p: Params, former: string | undefined): number {
   return isFollowed(p, former) ? 3 : 15;
 }
+
+/** Returns the address at which the host reaches its own balancer. */
+export const localAddress = ({ bind }: Params): string =>
+  bind === '0.0.0.0' || bind === '*' ? '127.0.0.1' : bind === '::' ? '::1' : bind;
 
 /** Waits until at least `min_up` servers are up and the API answers through the balancer. */
 function alive(p: Params, times: number): readonly WaitUntil[] {
@@ -253,8 +267,7 @@ function alive(p: Params, times: number): readonly WaitUntil[] {
     search: `^(${enough.join('|')}) `,
     timeoutMs: 1000,
   });
-  const address = p.bind === '0.0.0.0' || p.bind === '*' ? '127.0.0.1' : p.bind === '::' ? '::1' : p.bind;
-  const endpoint = endpointText(address, p.port);
+  const endpoint = endpointText(localAddress(p), p.port);
   const through = isReady(p, endpoint, 2000);
   return [
     waitFor(p, `wait until at least ${p.min_up} of ${p.servers.length} API servers are up`, {
@@ -284,7 +297,7 @@ export function examine(p: Params, container: Container | undefined): readonly C
  * Checks the readiness of an API server with the status and the CA of haproxy's next checks. Before there is a CA, the
  * certificate is not verified.
  */
-function isReady(p: Params, endpoint: string, timeoutMs: number) {
+export function isReady(p: Params, endpoint: string, timeoutMs: number) {
   const caFile = hostFileOf(p);
   return answersAt(`https://${endpoint}/readyz`, {
     statuses: [...p.alive_statuses],
@@ -397,5 +410,9 @@ export function firstFiles(p: Params): readonly Change[] {
     writeFile(onHost(p, stateName), contentOf('1\n'), { mode: 0o644, quiet: true }),
     ...supportFiles(p),
     writeFile(onHost(p, configName), contentOf(renderConfig(configOf(p))), { mode: 0o644 }),
+    record(p),
   ];
 }
+
+export const record = (p: Params): Change =>
+  writeFile(onHost(p, recordName), contentOf(renderConfig(configOf(p))), { mode: 0o644, quiet: true });

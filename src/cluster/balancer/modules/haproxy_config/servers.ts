@@ -5,6 +5,7 @@ import type { BalancerPlace } from '../../../model/balancer-place.ts';
 import { balancerQueries, balancerStatus, hidesBackends } from '../../haproxy/balancer-status.ts';
 import { bindsIn, type Server, writtenHash } from '../../haproxy/config.ts';
 import { configName, layoutOf } from '../../../model/balancer-layout.ts';
+import { shownLine } from '../../haproxy/lines.ts';
 import type { LoadedBackend } from '../../haproxy/loaded-backends.ts';
 import { problemText } from '../../haproxy/words.ts';
 import { command } from '../../../../host/ask.ts';
@@ -88,6 +89,16 @@ export function foreignProblem(p: Params, current: string | undefined): string |
   const found = backendIn(p, current);
   if (found.ok) return undefined;
   return `hlb did not write ${configPath(p)} and cannot determine which servers it has: ${problemText(found.error)}`;
+}
+
+/** Returns why hlb could not read the servers from the next configuration. Its guards and its survey depend on that. */
+export function misreadProblem(p: Params, next: string): string | undefined {
+  if (p.node?.lb_extra_lines === undefined) return undefined;
+  const found = backendIn(p, next);
+  if (found.ok) return undefined;
+  const { message, at } = found.error;
+  const line = next.slice(next.lastIndexOf('\n', at.start) + 1).split('\n')[0] ?? '';
+  return `hlb could not read the next configuration of haproxy at "${shownLine(line.trim())}": ${message}`;
 }
 
 export function configPath(p: Params): string {
