@@ -37,6 +37,9 @@
 - name: Shut the cluster down
   hosts: *visited
   any_errors_fatal: true
+  vars:
+    own_pods: "{{ recorded.rounds[hlb_node.node_name] | default({}) }}"
+    own_sidecars: "{{ own_pods.sidecars | default([]) }}"
   tasks:
     - name: End check mode after the plan
       meta: end_play
@@ -61,8 +64,6 @@
 
     - name: Stop the workloads before their storage
       when: hlb_survey.has_api
-      vars:
-        own_pods: "{{ recorded.rounds[hlb_node.node_name] | default({}) }}"
       block:
         - name: Record what is ready
           cluster_shutdown:
@@ -73,16 +74,16 @@
           register: recorded
 
         - name: Stop the pods without volume claims
-          node_shutdown: {state: stopped, pods: "{{ own_pods.stateless | default([]) }}"}
+          node_shutdown: {state: stopped, pods: "{{ own_pods.stateless | default([]) }}", sidecars: "{{ own_sidecars }}"}
 
         - name: Stop the pods with volume claims
-          node_shutdown: {state: stopped, pods: "{{ own_pods.stateful | default([]) }}"}
+          node_shutdown: {state: stopped, pods: "{{ own_pods.stateful | default([]) }}", sidecars: "{{ own_sidecars }}"}
 
         - name: Stop the file servers
-          node_shutdown: {state: stopped, pods: "{{ own_pods.file_servers | default([]) }}"}
+          node_shutdown: {state: stopped, pods: "{{ own_pods.file_servers | default([]) }}", sidecars: "{{ own_sidecars }}"}
 
     - name: Stop the pods of storage and of the system
-      node_shutdown: {state: stopped}
+      node_shutdown: {state: stopped, sidecars: "{{ own_sidecars }}"}
 
     - name: Stop the API server
       apiserver_restart: {component: kube-apiserver, state: stopped, if_interrupted: stopped}

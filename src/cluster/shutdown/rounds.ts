@@ -1,4 +1,5 @@
 import { addTo } from '../../core/lists-by-key.ts';
+import { getOrAdd } from '../../core/memo.ts';
 import { type Pod, selects } from '../workloads/state.ts';
 
 /** The order in which a shutdown stops pods. A round ends on all nodes before the next one begins. */
@@ -31,13 +32,13 @@ export function roundOf(pod: Pod, { namespaces, servers }: Storage): Round {
 export const stoppedPods = (pods: readonly Pod[]): readonly Pod[] =>
   pods.filter(({ node, owner }) => node !== '' && owner?.kind !== 'Node');
 
-/** Returns the uids of the pods by the name of their Node, and then by round. */
-export function roundsByNode(pods: readonly Pod[], storage: Storage): Record<string, Record<string, string[]>> {
-  const byNode = new Map<string, Map<Round, string[]>>();
+/** Returns by the name of each Node the uids of its pods for each round, and under `sidecars` those containers as "uid/name". */
+export function orderByNode(pods: readonly Pod[], storage: Storage): Record<string, Record<string, string[]>> {
+  const byNode = new Map<string, Map<Round | 'sidecars', string[]>>();
   for (const pod of stoppedPods(pods)) {
-    const own = byNode.get(pod.node) ?? new Map<Round, string[]>();
+    const own = getOrAdd(byNode, pod.node, () => new Map<Round | 'sidecars', string[]>());
     addTo(own, roundOf(pod, storage), pod.uid);
-    byNode.set(pod.node, own);
+    for (const name of pod.sidecarNames) addTo(own, 'sidecars', `${pod.uid}/${name}`);
   }
   return Object.fromEntries([...byNode].map(([node, own]) => [node, Object.fromEntries(own)]));
 }

@@ -66,6 +66,8 @@ export interface Pod {
   readonly isBatch: boolean;
   readonly priority: number;
   readonly hasEmptyDir: boolean;
+  /** The init containers that keep running beside the others. */
+  readonly sidecarNames: readonly string[];
   readonly claims: readonly string[];
   /** In seconds since the epoch; undefined if it is not ready, or is being deleted. */
   readonly readySince: number | undefined;

@@ -17,6 +17,7 @@ const database = `mkdir -p /www/cgi-bin; touch /data/ledger /memory/new
 printf '#!/bin/sh\\necho $QUERY_STRING >>/memory/new; echo; echo ok\\n' >/www/cgi-bin/put; chmod +x /www/cgi-bin/put
 trap 'kill $!; sleep 2; cat /memory/new >>/data/ledger; : >/memory/new; date +%s >/data/stopped; exit 0' TERM
 httpd -f -p 8080 -h /www & wait`;
+const sidecar = `trap 'date +%s >/data/sidecar-stopped; exit 0' TERM; sleep 86400 & wait`;
 const client = `trap 'sleep 3; date +%s >/data/client-stopped; exit 0' TERM
 while :; do n=$(cat /proc/sys/kernel/random/uuid)
 for db in ledger-0 ledger-1; do timeout 3 wget -q -O - http://$db.ledger:8080/cgi-bin/put?$n | grep -q ok && echo $n >>/data/$db.acknowledged; done
@@ -66,6 +67,7 @@ const objects = [
         spec: {
           ...anywhere,
           volumes: [{ name: 'memory', emptyDir: { medium: 'Memory' } }],
+          initContainers: [{ ...shell(sidecar), name: 'sidecar', restartPolicy: 'Always', volumeMounts: [data] }],
           containers: [
             {
               ...shell(database),
@@ -131,6 +133,7 @@ async function withLedger(cluster: Cluster, work: () => Promise<void>): Promise<
       expect(await linesAt(cluster, host, 'db/hooks')).toContain('ran');
       const [stopped] = await linesAt(cluster, host, 'db/stopped');
       expect(Number(stopped) - 2).toBeGreaterThanOrEqual(Number(clientStopped));
+      expect(Number(await linesAt(cluster, host, 'db/sidecar-stopped'))).toBeGreaterThanOrEqual(Number(stopped));
     }
     await exits(0, 'plan --exit-code');
   } finally {
@@ -188,6 +191,7 @@ const start: Story = {
         const ran = await starting;
         expect(ran.code, ran.stdout + ran.stderr).toBe(0);
       });
+      expect((await hlb(['runs'])).stdout).toMatch(/hlb shutdown --yes/);
     }),
 };
 

@@ -13,6 +13,7 @@ const PreStop = z.object({ exec: z.object({ command: z.array(z.string()) }) });
 /** kubelet notes on each container how to stop it, so that it can do so without the API. */
 const Container = z.object({ id: z.string(), labels: texts, annotations: texts }).transform((one) => ({
   id: one.id,
+  name: one.labels['io.kubernetes.container.name'] ?? '',
   uid: one.labels['io.kubernetes.pod.uid'] ?? '',
   pod: `${one.labels['io.kubernetes.pod.namespace']}/${one.labels['io.kubernetes.pod.name']}`,
   graceSeconds: Math.max(2, Math.round(Number(one.annotations['io.kubernetes.pod.terminationGracePeriod'])) || 30),

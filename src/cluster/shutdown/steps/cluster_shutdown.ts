@@ -10,7 +10,7 @@ import { kubectlRun, storeRecord } from '../../objects/kubectl.ts';
 import { type Ask, controllersAt, podsAt, queriesOf, readWith } from '../../workloads/host/workloads.ts';
 import { nodesAt, readPods, recordAt } from '../host/objects.ts';
 import { awaitedNodes, awaitedWorkloads, recordName, recordOf, StartedHost } from '../record.ts';
-import { roundsByNode } from '../rounds.ts';
+import { orderByNode } from '../rounds.ts';
 
 const params = z.strictObject({
   state: required(
@@ -26,7 +26,7 @@ type Params = z.output<typeof params>;
 const readBefore = (p: Params) => (ask: Ask) => {
   const { pods, storage } = readPods(ask);
   const record = recordOf(nodesAt(ask), pods, p.continues ? recordAt(ask) : undefined);
-  return { record, rounds: roundsByNode(pods, storage) };
+  return { record, rounds: orderByNode(pods, storage) };
 };
 
 /** Lists what has not returned yet; undefined if the cluster has no record. */
@@ -79,7 +79,7 @@ export default defineStep({
     rounds: z
       .record(z.string(), z.record(z.string(), z.array(z.string())))
       .optional()
-      .meta({ description: 'With `recorded`: the uids of the pods by Node, and then by round' }),
+      .meta({ description: 'With `recorded`: by Node, the uids of the pods of each round, and its `sidecars`' }),
   }),
   convergence: (p) => (p.state === 'recorded' ? 'always' : 'converges'),
   observe: (p, seen) => (p.state === 'recorded' ? queriesOf(seen, readBefore(p)) : []),

@@ -13,7 +13,7 @@ import { nodeParam } from '../../model/params.ts';
 import { NodeModel } from '../../model/settings/model.ts';
 import { flag, OpenOperation, openOperationFile, text } from '../../model/snapshot.ts';
 import { defineStep } from '../../model/step.ts';
-import { containersQuery, runningContainers, stopContainers } from '../host/containers.ts';
+import { type Container, containersQuery, runningContainers, stopContainers } from '../host/containers.ts';
 import { mountsQuery, unmount, unusedMounts } from '../host/mounts.ts';
 
 const params = z.strictObject({
@@ -22,6 +22,11 @@ const params = z.strictObject({
     '`inspected` reports whether a shutdown is open, and `listed` the pods that run. `stopped` stops pods and unmounts their volumes. `powering_off` tells the machine to power off, and `off` waits until it no longer answers',
   ),
   pods: optional(list(filledText()), 'With `stopped`: the uids of the pods. Default: all except static pods'),
+  sidecars: withDefault(
+    list(filledText()),
+    [],
+    'With `stopped`: the containers that stop after the others, as "uid/name"',
+  ),
   node: nodeParam(NodeModel.pick({ node_name: true })),
   timeout: withDefault(int({ min: 1 }), 600, 'With `off`: seconds that the machine has'),
 });
@@ -30,17 +35,24 @@ type Params = z.output<typeof params>;
 const openQuery = file(openOperationFile, { contentLimit: 64 * 1024 });
 const bootQuery = command(['cat', '/proc/sys/kernel/random/boot_id']);
 
-function stopping({ pods }: Params, seen: Seen): Plan {
+function stopping({ pods, sidecars }: Params, seen: Seen): Plan {
   const named = pods && new Set(pods);
   const running = runningContainers(seen);
   const ending = running.filter(({ uid }) => named?.has(uid) ?? true);
   const staying = new Set(running.flatMap((one) => (ending.includes(one) ? [] : one.uid)));
   const mounts = unusedMounts(seen(mountsQuery).stdout, (uid) => staying.has(uid));
-  const summary = `stop ${someOf([...new Set(ending.map(({ pod }) => pod))])}`;
-  return planOr(
-    [...(ending.length > 0 ? [stopContainers(ending, summary)] : []), ...(mounts.length > 0 ? [unmount(mounts)] : [])],
-    'none of these pods runs',
-  );
+  const isSidecar = ({ uid, name }: Container): boolean => sidecars.includes(`${uid}/${name}`);
+  const stop = (some: readonly Container[], verb: string) =>
+    some.length === 0 ? [] : [stopContainers(some, `${verb} ${someOf([...new Set(some.map(({ pod }) => pod))])}`)];
+  const changes = [
+    ...stop(
+      ending.filter((one) => !isSidecar(one)),
+      'stop',
+    ),
+    ...stop(ending.filter(isSidecar), 'stop the sidecars of'),
+    ...(mounts.length > 0 ? [unmount(mounts)] : []),
+  ];
+  return planOr(changes, 'none of these pods runs');
 }
 
 /** The delay lets the answer leave first. The run has no further change, and its lock would delay a start after the boot. */
