@@ -148,6 +148,7 @@
         tasks_from: config
       vars:
         balancer_min_up: 0
+        balancer_erases_edits: true
       when: not restore.is_created and hlb_node.runs_balancer and (join_node.joined or not hlb_node.is_node)
 
     - name: Create a control plane on the restored data
