@@ -472,7 +472,7 @@ describe('hlb runs', () => {
     const args = ['play', 'site.yml', '-i', 'hosts', '--view', 'lines'];
     expect((await rig.hlb([...args, '--limit', '@failed'])).stderr).toContain('cli/no-failed-hosts');
     expect((await rig.hlb(args)).code).toBe(2);
-    expect((await rig.hlb(['runs', 'list'])).stdout).toMatch(/^\S+ .* failed .* site\.yml\n$/);
+    expect((await rig.hlb(['runs', 'list'])).stdout).toMatch(/^run .*\n\S+ .* failed .* hlb play site\.yml .*\n$/);
     expect((await rig.hlb(['runs', 'show'])).stdout).toMatch(/^failed +w2$/m);
     expect((await rig.hlb(['runs', 'show', 'x'])).stderr).toContain('cli/unknown-run');
     const listed = await rig.hlb([...args, '--limit', '@failed', '--list-hosts']);

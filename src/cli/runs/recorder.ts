@@ -3,7 +3,6 @@ import type { Operation } from '../../cluster/model/operation.ts';
 import { waitAtMost } from '../../core/clock.ts';
 import type { Event } from '../../core/events.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
-import { once } from '../../core/memo.ts';
 import { err, messageOf, type Result } from '../../core/result.ts';
 import type { Journal } from '../../engine/journal/journal.ts';
 import type { HistoryEntry } from '../../engine/runs/history-entry.ts';
@@ -71,6 +70,7 @@ export function createRecorder(recording: Recording, system: System): Recorder {
   /** The write that each host is busy with. One that hangs gets no further ones. */
   const writing = new Map<string, Promise<unknown>>();
   let began: readonly string[] = [];
+  let firstWrite: Promise<void> | undefined;
   let cancelWrite: (() => void) | undefined;
 
   function snapshot(exitCode?: number): HistoryEntry {
@@ -115,10 +115,10 @@ export function createRecorder(recording: Recording, system: System): Recorder {
     });
   }
 
-  const begin = once(async () => {
+  async function writeFirst(): Promise<void> {
     await readingGit;
     await waitAtMost(clock, patienceMs, update());
-  });
+  }
 
   async function beforePowerOff(name: string): Promise<void> {
     const one = running().find((candidate) => candidate.name === name);
@@ -158,13 +158,16 @@ export function createRecorder(recording: Recording, system: System): Recorder {
         if (intent === undefined) return journal.commit(records);
         began = intent.changes.map((change) => `${intent.host}: ${change}`);
         const isLast = intent.changes.includes(powerOffSummary);
-        await Promise.all([journal.commit(records), begin(), isLast && beforePowerOff(intent.host)]);
+        firstWrite ??= writeFirst();
+        await Promise.all([journal.commit(records), firstWrite, isLast && beforePowerOff(intent.host)]);
         updateSoon();
       },
     },
     admit: ({ name, danger }, controlPlanes) => {
       cluster ??= controlPlanes[0]?.cluster.cluster_name;
       if (danger === 'read-only' || backups.includes(name)) return;
+      // An earlier playbook of the run may have written its entry only to the controller.
+      if (hosts.length === 0) firstWrite = undefined;
       hosts = controlPlanes.map(({ node, shell }) => ({ name: node.name, shell, signal: closing.signal }));
     },
     end: async (exitCode) => {
