@@ -24,12 +24,15 @@ export type Container = z.output<typeof Container>;
 
 export const containersQuery = command(crictlWords('ps', '--output', 'json'));
 
-/** Returns the running containers, without those of static pods, whose uid is a hash without hyphens. */
-export const runningContainers = (seen: Seen): readonly Container[] =>
+/**
+ * Returns the running containers, without those of static pods, whose uid is a hash without hyphens. The result is undefined
+ * if crictl has printed something else.
+ */
+export const runningContainers = (seen: Seen): readonly Container[] | undefined =>
   z
     .object({ containers: z.array(Container) })
-    .parse(parseGoJson(seen(containersQuery).stdout))
-    .containers.filter(({ uid }) => uid.includes('-'));
+    .safeParse(parseGoJson(seen(containersQuery).stdout))
+    .data?.containers.filter(({ uid }) => uid.includes('-'));
 
 /** As with kubelet, the preStop command and SIGTERM share the grace period, and a failed command does not prevent the stop. */
 function stopLine({ id, graceSeconds, preStop }: Container): string {

@@ -8,7 +8,7 @@ import { dropRootLock } from '../../../host/lock.ts';
 import { run } from '../../../modules/contract/change.ts';
 import type { Plan, Seen } from '../../../modules/contract/define.ts';
 import { choice, filledText, int, list, optional, required, withDefault } from '../../../modules/contract/params.ts';
-import { plan, planOr } from '../../../modules/contract/plan.ts';
+import { plan, planOr, refuse } from '../../../modules/contract/plan.ts';
 import { nodeParam } from '../../model/params.ts';
 import { NodeModel } from '../../model/settings/model.ts';
 import { flag, OpenOperation, openOperationFile, text } from '../../model/snapshot.ts';
@@ -35,9 +35,8 @@ type Params = z.output<typeof params>;
 const openQuery = file(openOperationFile, { contentLimit: 64 * 1024 });
 const bootQuery = command(['cat', '/proc/sys/kernel/random/boot_id']);
 
-function stopping({ pods, sidecars }: Params, seen: Seen): Plan {
+function stopping({ pods, sidecars }: Params, running: readonly Container[], seen: Seen): Plan {
   const named = pods && new Set(pods);
-  const running = runningContainers(seen);
   const ending = running.filter(({ uid }) => named?.has(uid) ?? true);
   const staying = new Set(running.flatMap((one) => (ending.includes(one) ? [] : one.uid)));
   const mounts = unusedMounts(seen(mountsQuery).stdout, (uid) => staying.has(uid));
@@ -71,7 +70,12 @@ const powerOff = run(
 );
 
 function planFor(p: Params, seen: Seen): Plan {
-  if (p.state === 'stopped') return stopping(p, seen);
+  const running = p.state === 'stopped' || p.state === 'listed' ? runningContainers(seen) : [];
+  if (running === undefined)
+    return refuse('Expected a list of containers from "crictl ps --output json", found other text', {
+      help: 'Run that command on the node, and see "systemctl status containerd"',
+    });
+  if (p.state === 'stopped') return stopping(p, running, seen);
   if (p.state === 'powering_off') return plan([powerOff]);
   const effects = p.state === 'off' ? [{ kind: 'await-silence', timeoutMs: p.timeout * 1000 } as const] : [];
   return plan([], { effects, why: 'it changes nothing' });
@@ -104,7 +108,7 @@ export default defineStep({
         is_open: OpenOperation.safeParse(parseGoJson(fileText(seen(openQuery)) ?? '')).data?.kind === 'shutdown',
       };
     if (p.state !== 'listed') return {};
-    const running = [...new Set(runningContainers(seen).map(({ uid }) => uid))];
+    const running = [...new Set(runningContainers(seen)?.map(({ uid }) => uid))];
     return { node_name: p.node.node_name, boot_id: seen(bootQuery).stdout.trim(), running };
   },
 });
