@@ -185,7 +185,7 @@ export function dueJson(one: PreviewedWork, given: string): object {
     playbook: playbook ?? null,
     vars,
     kind,
-    hosts: hosts.map(({ diffs: _, ...rest }) => rest),
+    hosts: hosts.map(({ diffs: _diffs, ...rest }) => rest),
     keep: keep ?? null,
     lowest: margin?.lowest ?? null,
     refused: margin?.refused ?? null,

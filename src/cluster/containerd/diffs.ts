@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Diff } from '../../core/events.ts';
 import { hiddenDiff } from '../kubeadm-config/diffs.ts';
-import { hidden, withoutLogin, withoutSecrets } from '../kubeadm-config/secrets.ts';
+import { hidden, shownText, withoutLogin } from '../kubeadm-config/secrets.ts';
 import { type FileChange, recordPath } from './decide.ts';
 import { isTable, type Path, parseToml, type Table, tomlText, valueAt } from './toml.ts';
 
@@ -25,7 +25,7 @@ function shownValue(value: Value, path: Path, mark: string): Value {
   if (isTable(value)) return shownTable(value, path, mark);
   if (typeof value !== 'string') return value;
   const isSecret = path.some((key) => /^(auth|headers?|env)$/i.test(key));
-  const shown = isSecret ? hidden : String(withoutSecrets(value, path));
+  const shown = isSecret ? hidden : shownText(value, path);
   return shown === value ? value : shown + mark;
 }
 

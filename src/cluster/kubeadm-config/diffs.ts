@@ -6,7 +6,7 @@ import type { Difference } from '../model/differences.ts';
 import type { Target } from './comparison.ts';
 import { isCorefile, titleOf } from './describe.ts';
 import { documentOf, type Entry, Mapping, pathOf, valueIn } from './fields.ts';
-import { fileWithoutSecrets, hidden, withNewSecretsMarked, withoutSecrets } from './secrets.ts';
+import { fileWithoutSecrets, hidden, shownText, withNewSecretsMarked, withoutSecrets } from './secrets.ts';
 
 // What `hlb plan --diff` shows of the settings of kubeadm and kubelet, and of the files of the control plane.
 
@@ -49,11 +49,17 @@ function fileDiff({ field, live, wanted }: Difference, texts: FileTexts): readon
   return [{ subject: path, before: '', after: '# The content stays; only comments or the layout may change.\n' }];
 }
 
+const textOf = (value: Json | undefined = ''): string => (typeof value === 'string' ? value : JSON.stringify(value));
+
 function corefileDiff({ field, live, wanted }: Difference): Diff {
-  const linesOf = (value: Json | undefined): readonly string[] => (typeof value === 'string' ? value.split('\n') : []);
-  const shown = (value: Json | undefined): Json => withoutSecrets(value ?? '', pathOf(field));
-  const after = withNewSecretsMarked(linesOf(shown(wanted)), linesOf(wanted), linesOf(live));
-  return { subject: 'CoreDNS Corefile', before: linesOf(shown(live)).join('\n'), after: [after].flat().join('\n') };
+  const [former, next] = [textOf(live), textOf(wanted)];
+  const shown = shownText(next, pathOf(field)).split('\n');
+  const after = withNewSecretsMarked(shown, next.split('\n'), former.split('\n'));
+  return {
+    subject: 'CoreDNS Corefile',
+    before: shownText(former, pathOf(field)),
+    after: [after].flat().map(textOf).join('\n'),
+  };
 }
 
 function fieldsText(entries: readonly Entry[]): string {
@@ -62,7 +68,7 @@ function fieldsText(entries: readonly Entry[]): string {
     .filter((entry) => !flags.includes(entry))
     .map(([path, value]): Entry => [['field', 'override'].includes(path[0] ?? '') ? path.slice(1) : path, value]);
   return [
-    ...flags.flatMap(([[, name], value]) => [value].flat().map((one) => `--${name}=${one}\n`)),
+    ...flags.flatMap(([[, name], value]) => [value].flat().map((one) => `--${name}=${textOf(one)}\n`)),
     others.length === 0 ? '' : yamlOf(documentOf(others)),
   ].join('');
 }

@@ -71,7 +71,7 @@ function shownCorefile(text: string): string {
   return text.split('\n').map(shownLine).join('\n');
 }
 
-function shownText(text: string, path: Path): string {
+export function shownText(text: string, path: Path): string {
   const isIn = (place: RegExp): boolean => path.some((part) => place.test(part));
   const name = (path.at(path.at(-1) === 'value' ? -2 : -1) ?? '').replace(/^\[|\]$/g, '');
   const shownIf = (isHarmless: boolean): string => (isHarmless ? withoutLogin(text) : hidden);
@@ -135,6 +135,6 @@ export function withNewSecretsMarked(shown: Json, real: Json, former: Json): Jso
   const [known, reals] = [new Set(leavesOf(former)), leavesOf(real).values()];
   return mapLeaves(shown, (leaf) => {
     const { value = null } = reals.next();
-    return leaf === value || known.has(value) ? leaf : `${leaf} (new)`;
+    return typeof leaf !== 'string' || leaf === value || known.has(value) ? leaf : `${leaf} (new)`;
   });
 }

@@ -77,7 +77,7 @@ export const containerdVersion = onNodes((view) => {
   if (!isOlder(used, least) || isAllowed(view, 'containerd')) return undefined;
   return warning(
     `containerd ${used} is not tested with Kubernetes v1.${minorOf(view.cluster.kubernetes_version)}`,
-    `set containerd_version to ${least} or later${view.state.joined ? ', and run "hlb apply"' : ''}`,
+    `set containerd_version to ${least} or later`,
   );
 });
 
