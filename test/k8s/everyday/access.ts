@@ -1,5 +1,6 @@
 import { expect, onTestFinished } from 'vitest';
 import { z } from 'zod';
+import { revokedGroupsFile } from '../../../src/cluster/certificates/access.ts';
 import type { Cluster } from '../../rig/cluster.ts';
 import { operatorOf } from '../kubeconfig.ts';
 import { kubectl as asRoot } from '../objects.ts';
@@ -13,6 +14,8 @@ export default async function (cluster: Cluster): Promise<void> {
   onTestFinished(async () => {
     await asRoot(cluster, 'cp1', 'delete clusterrolebinding hlb:view:dora dora-deploys --ignore-not-found');
     await asRoot(cluster, 'cp1', 'delete configmap hlb-access --namespace=kube-system --ignore-not-found');
+    await asRoot(cluster, 'cp1', 'delete clusterrole hlb:view hlb:view-cluster --ignore-not-found');
+    for (const host of standard.control) await cluster.ok(host, `rm -f ${revokedGroupsFile}`);
   });
   const exits = async (code: number, words: string): Promise<string> => {
     const ran = await hlb(...words.split(' '));
