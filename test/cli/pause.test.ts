@@ -40,6 +40,18 @@ describe('a pause for a confirmation', () => {
     },
   );
 
+  it('is withdrawn when a guard refuses', requires('script'), async () => {
+    const { onTerminal, write, done } = await project();
+    const isUp = '{argv: [test, "!", -e, "{{ playbook_dir }}/down"], from: cp1, patience: 0}';
+    const rolling = `{pause: confirm, guard: {command: ${isUp}}}`;
+    await write('guarded.yml', `- {hosts: all, gather_facts: false, rolling: ${rolling}, tasks: ${touch('done')}}`);
+    const { said, ended } = onTerminal(['play', 'guarded.yml']);
+    await said('Continue with w1? [y/n]');
+    await write('down', '');
+    const { code, stdout } = await ended;
+    expect([code, stdout, done()]).toEqual([3, expect.stringContaining('Not begun: w1, w2'), ['cp1']]);
+  });
+
   it('is shown in the preview', async () => {
     const { stdout } = await (await project()).hlb(['plan', 'site.yml']);
     expect(stdout).toContain('pauses for a confirmation after each batch');
