@@ -98,7 +98,7 @@ const meanings: Readonly<Record<keyof typeof exitCodes, string>> = {
     'A host could not be reached, and none failed. `hlb plan`, `hlb apply` and the operations exit with 3 instead if an unreachable node blocks them from the start.',
   badInput: 'Bad input; nothing was connected to.',
   pending:
-    'Work remains after `hlb apply` or a `--deadline`. With `--exit-code`: changes are pending or unknown, or there is drift.',
+    'Work remains after `hlb apply`, a `--deadline`, or "no" in a pause. With `--exit-code`: changes are pending or unknown, or there is drift.',
   interrupted: 'Interrupted.',
 };
 

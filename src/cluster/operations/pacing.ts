@@ -5,7 +5,7 @@ import type { ClusterModel, NodeModel } from '../model/settings/model.ts';
 
 // Announces the pauses of a rollout, and the order of its groups.
 
-function pauseLine(cluster: ClusterModel, nodes: readonly NodeModel[], rounds: number): readonly string[] {
+export function pauseLine(cluster: ClusterModel, nodes: readonly NodeModel[], rounds: number): readonly string[] {
   const wait = waitOf(cluster.rollout_pause) ?? 0;
   if (wait === 0 || nodes.length * rounds < 2) return [];
   const workers = nodes.filter((node) => !node.is_control_plane).length;

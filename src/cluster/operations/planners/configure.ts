@@ -2,6 +2,7 @@ import { someOf } from '../../../core/some-of.ts';
 import { allows } from '../../model/finding-codes.ts';
 import { compareNode, evictsPods } from '../../model/labels-and-taints.ts';
 import type { NodeModel } from '../../model/settings/model.ts';
+import { pauseLine } from '../pacing.ts';
 import { emptyPlan } from '../plan.ts';
 import type { Planner, Situation } from '../planner.ts';
 import { findingsIn, type NodeWork, noAnswer, noAnswerFrom, planDrains, planRollout } from '../rollout.ts';
@@ -26,17 +27,17 @@ export const configure: Planner = (situation) => {
     findings: stored.answered ? stored.value.obstacles : noAnswerFrom(contact, stored),
     workOn: (node) => changesOn(node, situation),
   });
-  const taints = planDrains(
-    situation,
-    nodes.filter((node) => getsEvictingTaint(node, situation)),
-    'tainted',
-  );
+  const tainted = nodes.filter((node) => getsEvictingTaint(node, situation));
+  const taints = planDrains(situation, tainted, 'tainted');
+  // The drains for the taints pause too. With several visits, their plan has announced the pauses already.
+  const visited = nodes.filter(({ name }) => plan.visits.some(({ host }) => host === name));
+  const pause = visited.length > 1 ? [] : pauseLine(situation.cluster, [...visited, ...tainted], 1);
   return {
     findings: [...plan.findings, ...taints.findings],
     visits: plan.visits,
     work: { ...plan.work, taints: { hosts: taints.visits.map(({ host }) => host), announced: taints.work.announced } },
-    report: [...plan.report, ...taints.report],
-    impact: [...plan.impact, ...taints.impact],
+    report: [...plan.report, ...taints.report, ...pause],
+    impact: [...plan.impact, ...taints.impact, ...pause],
   };
 };
 

@@ -24,6 +24,12 @@ describe('the plan of a rollout', () => {
     expect(await pacingOf(scene)).toEqual(line === undefined ? [] : [expect.stringContaining(line)]);
   });
 
+  it('announces the pauses between the drains for a NoExecute taint', async () => {
+    const vars = { rollout_pause: '5m', node_taints: [{ key: 'gpu', effect: 'NoExecute' }] };
+    const { visits, impact } = await planned('configure', { vars, limit: ['w1', 'w2'] });
+    expect([visits, impact]).toEqual([[], [expect.stringContaining('Pauses for 5m')]]);
+  });
+
   const pools = {
     hosts: ['cp1', 'cp2', 'cp3', 'w1', 'w2', 'w3', 'w4', 'w5', 'w6'],
     groups: 'db: {hosts: {w1: }}\nweb: {hosts: {w2: , w3: , w4: , w5: }}\nspare: {hosts: {}}',
