@@ -44,6 +44,9 @@ const betweenWritesMs = 3000;
 /** The longest time for which a control plane that hangs delays the first change, or the end of the run. */
 const patienceMs = 3000;
 
+/** How long the end of a run waits for git, which has worked since its start. A huge repository can take longer. */
+const gitMs = { ofOperation: 15_000, ofOtherRun: 1000 };
+
 /** These change no cluster, and a schedule would soon fill the history with them. */
 const backups = ['etcd-snapshot.yml', 'verify-backup.yml'];
 
@@ -63,14 +66,14 @@ export function createRecorder(recording: Recording, system: System): Recorder {
   const actor = actorVariables.map((name) => env[name]).find(Boolean);
   const at = clock.now();
   let git: HistoryEntry['git'];
-  const readingGit = gitStateOf(projectFolder(options, system), env).then((found) => (git = found));
+  const readingGit = gitStateOf(projectFolder(options, system), env, closing.signal).then((found) => (git = found));
   let cluster: string | undefined;
   let hosts: readonly HostHistory[] = [];
   const poweredOff = new Set<string>();
   /** The write that each host is busy with. One that hangs gets no further ones. */
   const writing = new Map<string, Promise<unknown>>();
   let began: readonly string[] = [];
-  let firstWrite: Promise<void> | undefined;
+  let firstWrite: Promise<unknown> | undefined;
   let cancelWrite: (() => void) | undefined;
 
   function snapshot(exitCode?: number): HistoryEntry {
@@ -115,11 +118,6 @@ export function createRecorder(recording: Recording, system: System): Recorder {
     });
   }
 
-  async function writeFirst(): Promise<void> {
-    await readingGit;
-    await waitAtMost(clock, patienceMs, update());
-  }
-
   async function beforePowerOff(name: string): Promise<void> {
     const one = running().find((candidate) => candidate.name === name);
     if (one === undefined) return;
@@ -158,7 +156,7 @@ export function createRecorder(recording: Recording, system: System): Recorder {
         if (intent === undefined) return journal.commit(records);
         began = intent.changes.map((change) => `${intent.host}: ${change}`);
         const isLast = intent.changes.includes(powerOffSummary);
-        firstWrite ??= writeFirst();
+        firstWrite ??= waitAtMost(clock, patienceMs, update());
         await Promise.all([journal.commit(records), firstWrite, isLast && beforePowerOff(intent.host)]);
         updateSoon();
       },
@@ -172,7 +170,7 @@ export function createRecorder(recording: Recording, system: System): Recorder {
     },
     end: async (exitCode) => {
       cancelWrite?.();
-      await readingGit;
+      await waitAtMost(clock, hosts.length > 0 ? gitMs.ofOperation : gitMs.ofOtherRun, readingGit);
       const entry = snapshot(exitCode);
       const problems = new Map(running().map(({ name }) => [name, 'it did not answer in time']));
       const finish = (work: Promise<unknown>) => waitAtMost(clock, patienceMs, work).catch(() => undefined);
