@@ -19,7 +19,7 @@ import { mountsQuery, unmount, unusedMounts } from '../host/mounts.ts';
 const params = z.strictObject({
   state: required(
     choice(['inspected', 'listed', 'stopped', 'powering_off', 'off']),
-    '`inspected` reports whether a shutdown is open, and `listed` the pods that run. `stopped` stops pods and unmounts their volumes. `powering_off` tells the machine to power off, and `off` waits until it no longer answers',
+    '`inspected` reports whether a shutdown is open, and `listed` the pods that run. `stopped` stops pods and unmounts their volumes. `powering_off` powers the machine off, and `off` waits until it no longer answers',
   ),
   pods: optional(list(filledText()), 'With `stopped`: the uids of the pods. Default: all except static pods'),
   sidecars: withDefault(
