@@ -6,10 +6,11 @@ import { z } from 'zod';
 import { $ } from 'zx';
 import { renderConfig } from '../../../../src/cluster/balancer/haproxy/config.ts';
 import { standInConfig } from '../../../../src/cluster/balancer/haproxy/stand-in.ts';
+import { haproxyDefaults } from '../../../../src/cluster/model/settings/haproxy.ts';
 import { requires } from '../../../rig/selection.ts';
 import { shipped } from '../../../rig/shipped.ts';
 
-it('gives a stand-in the servers and the port of the balancer, but its own socket, health port and user', () => {
+it('gives a stand-in the servers and the port of the balancer, but its own socket, health port and user, and no metrics', () => {
   const balancer = renderConfig({
     servers: [{ name: 'cp1', address: '192.0.2.11', port: 6443 }],
     bind: '127.0.0.1',
@@ -19,15 +20,18 @@ it('gives a stand-in the servers and the port of the balancer, but its own socke
     stateFile: '/usr/local/etc/haproxy/servers.state',
     maxConnections: 2100,
     aliveStatuses: [200],
+    tuning: { ...haproxyDefaults, lb_metrics_port: 8405, lb_extra_lines: { global: ['maxconn 9000'] } },
   }).split('\n');
   const changed = standInConfig(balancer.join('\n'), true)
     .split('\n')
     .filter((line) => !balancer.includes(line));
   expect(changed.toSorted()).toEqual([
     '  bind 127.0.0.1:16445',
+    expect.stringMatching(/^ {2}bind abns@hlb-stand-in-\d+$/),
     '  gid 99',
     '  hard-stop-after 30s',
     '  maxconn 460',
+    '  maxconn 480',
     '  maxconn 480',
     expect.stringMatching(/^ {2}stats socket \/run\/haproxy-apiserver-lb\/stand-in\.sock /),
     '  uid 99',
