@@ -126,6 +126,9 @@ export function bindsIn(text: string): readonly string[] {
   return [...lines.matchAll(/bind (\S+)/g)].map(([, place = '']) => place);
 }
 
+/** Returns the CA of the health checks, in a text that `renderConfig` has written. */
+export const caFileIn = (text: string): string | undefined => /^ {2}default-server .* ca-file (\S+)/m.exec(text)?.[1];
+
 /** While no server is up, a connection goes to one that is only slow. `force-persist` admits a server that is down. */
 const lastResort = ['force-persist', 'use-server %[lua.slow_server]'].map(
   (rule) => `  ${rule} if { nbsrv(${backendName}) eq 0 }`,

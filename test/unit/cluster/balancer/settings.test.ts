@@ -138,6 +138,8 @@ describe('a balancer of an earlier hlb', () => {
     const file = earlier.replace('client 15m', 'client 4h');
     const edit = `drift: ${path}:15 was changed by hand: timeout client 4h`;
     expect(planned({ file })).toEqual([edit, offer]);
+    const moved = { port: 17443, ca_file: '/etc/new.crt', servers: [{ name: 'cp2', address: '192.0.2.12' }] };
+    expect(planned({ file }, {}, moved).filter((one) => one.startsWith('drift'))).toEqual([edit]);
     expect(planned({ file }, { lb_log: 'errors' }).filter((one) => one.startsWith('drift'))).toEqual([edit]);
   });
 });

@@ -8,8 +8,17 @@ import { allows } from '../../../model/finding-codes.ts';
 import { setsHaproxy } from '../../../model/settings/haproxy.ts';
 import type { ComparedConfig } from '../../config-rules.ts';
 import { changedSettings } from '../../haproxy/changed-settings.ts';
-import { declaredHash, hasEarlierDefaults, renderConfig, type Server, writtenHash } from '../../haproxy/config.ts';
+import {
+  bindsIn,
+  caFileIn,
+  declaredHash,
+  hasEarlierDefaults,
+  renderConfig,
+  type Server,
+  writtenHash,
+} from '../../haproxy/config.ts';
 import { handEditsIn } from '../../haproxy/hand-edits.ts';
+import { endpointOf } from '../../haproxy/parse.ts';
 import type { Params } from './params.ts';
 import { configOf, configQuery, currentText, onHost } from './protocol.ts';
 import { configPath, listedIn } from './servers.ts';
@@ -28,10 +37,17 @@ function appliedText(p: Params, seen: Seen): string | undefined {
   const live = currentText(p, seen) ?? '';
   const hash = declaredHash(live);
   if (!isEdited(live)) return hash === undefined ? undefined : live;
-  const rendered = [p.servers, listedIn(p, live)].flatMap((servers) => [
-    renderConfig(configOf({ ...p, servers: [...servers], hasEarlierDefaults: false })),
-    renderConfig(configOf({ ...p, servers: [...servers], node: undefined, hasEarlierDefaults: true })),
-  ]);
+  const [bind = '', ...formerBinds] = bindsIn(live);
+  const place = endpointOf(bind);
+  const asInFile = {
+    servers: listedIn(p, live),
+    caFile: caFileIn(live),
+    ...(place && { bind: place.address, port: place.port, formerBinds }),
+  };
+  const rendered = [
+    configOf({ ...p, hasEarlierDefaults: false }),
+    configOf({ ...p, node: undefined, hasEarlierDefaults: true }),
+  ].flatMap((config) => [renderConfig(config), renderConfig({ ...config, ...asInFile })]);
   return [fileText(seen(recordQuery(p))) ?? '', ...rendered].find((text) => writtenHash(text) === hash);
 }
 

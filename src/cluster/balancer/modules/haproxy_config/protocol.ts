@@ -4,6 +4,7 @@ import { answerText } from '../../haproxy/balancer-status.ts';
 import { caText, clusterCaQuery, ofThisCluster } from '../../../model/certificate.ts';
 import {
   type BalancerConfig,
+  caFileIn,
   configHash,
   renderConfig,
   type Server,
@@ -70,7 +71,7 @@ export function withCa(p: Params, seen: Seen, current: string | undefined): Para
   if (!p.validate_certs || p.ca !== undefined || p.ca_file !== undefined) return p;
   const pem = caText(seen(clusterCaQuery));
   if (pem !== '') return { ...p, ca: pem };
-  const [, used] = /^ {2}default-server .* ca-file (\S+)/m.exec(current ?? '') ?? [];
+  const used = caFileIn(current ?? '');
   return used === undefined ? p : { ...p, ca_file: used };
 }
 
