@@ -201,7 +201,7 @@ export default defineModule({
     hand_edits: z.array(z.string()).meta({ description: 'With `compared`: the lines that were changed by hand' }),
     findings: z.array(Finding).meta({ description: 'With `compared`: what `hlb plan` lists' }),
   }),
-  convergence: () => 'converges',
+  convergence: (p) => (p.state === 'unedited' ? 'reads' : 'converges'),
   observe: (p, seen) => [
     ...queries(p, seen),
     ...portQueries(p, seen),

@@ -38,6 +38,7 @@ function run({ file, record, isStopped = file === undefined }: Host, settings: o
         fileFact(sessionsScript.name, sessionsScript.text),
         { ask: { kind: 'file' }, fact: { exists: false } },
         { ask: { kind: 'glob' }, fact: { matches: [] } },
+        { ask: { kind: 'port' }, fact: { listeners: [] } },
         { ask: { kind: 'haproxy' }, fact: { answers: [''] } },
         { ask: { kind: 'command' }, fact: { stdout: 'HAProxy version 2.6.12 2023/02/14\n' } },
         { ask: { kind: 'http' }, fact: served },
