@@ -32,7 +32,7 @@
 
 - name: Save a backup
   import_playbook: etcd-snapshot.yml
-  when: not ansible_check_mode and not hlb_plan.continues
+  when: not ansible_check_mode and hlb_survey.has_api
 
 - name: Shut the cluster down
   hosts: *visited
@@ -79,7 +79,7 @@
         - name: Stop the pods with volume claims
           node_shutdown: {state: stopped, pods: "{{ own_pods.stateful | default([]) }}", sidecars: "{{ own_sidecars }}"}
 
-        - name: Stop the file servers
+        - name: Stop the file servers and the critical pods with volume claims
           node_shutdown: {state: stopped, pods: "{{ own_pods.file_servers | default([]) }}", sidecars: "{{ own_sidecars }}"}
 
     - name: Stop the pods of storage and of the system

@@ -21,6 +21,8 @@
 - name: Wait for the machines
   hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"
   any_errors_fatal: true
+  vars:
+    is_shut_down: &is_shut_down "{{ ansible_play_hosts_all | map('extract', hostvars, ['inspected', 'is_open']) is any }}"
   tasks:
     - name: Wait until the machine answers
       wait_for_connection:
@@ -42,31 +44,41 @@
       node_shutdown: {state: inspected}
       register: inspected
 
-# A control plane whose etcd does not start must not keep the others down, so this play goes on without it.
-- name: Start the cluster
-  hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"
-  vars:
-    is_shut_down: "{{ ansible_play_hosts_all | map('extract', hostvars, ['inspected', 'is_open']) is any }}"
-    contact: "{{ ansible_play_hosts | select('in', groups.control_plane) | first }}"
-    started_hosts: "{{ ansible_play_hosts | map('extract', hostvars, 'listed') | list }}"
-  tasks:
     - name: Start kubelet
       systemd:
         name: kubelet
         state: started
       when: is_shut_down
 
-    - name: Skip the rest, which needs the API
-      meta: end_play
-      when: ansible_check_mode
-
     - name: Wait until kubelet is healthy
       node_wait:
         node: {is_control_plane: false, api_server: null}
+      register: kubelet
+      ignore_errors: true
+
+    - name: Check that every kubelet runs
+      assert:
+        that: ansible_check_mode or kubelet is success
+        fail_msg: >-
+          Its kubelet is not healthy, and the control plane has not been started. "hlb plan" and "journalctl -u kubelet" show why.
+          To go on without it, add "--allow host/unreachable={{ inventory_hostname }}"
+        quiet: true
 
     - name: List the pods that run
       node_shutdown: {state: listed}
       register: listed
+
+# A control plane whose etcd does not start must not keep the others down, so this play goes on without it.
+- name: Start the cluster
+  hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"
+  vars:
+    is_shut_down: *is_shut_down
+    contact: "{{ ansible_play_hosts | select('in', groups.control_plane) | first }}"
+    started_hosts: "{{ ansible_play_hosts_all | map('extract', hostvars, 'listed') | list }}"
+  tasks:
+    - name: Skip the rest, which needs the API
+      meta: end_play
+      when: ansible_check_mode
 
     - name: Start the control plane
       when: is_shut_down
@@ -84,15 +96,15 @@
           apiserver_restart: {component: [kube-controller-manager, kube-scheduler], state: started}
           when: hlb_node.is_control_plane
 
-        - name: Note the start on this machine
-          power_log: {state: started, folder: "{{ hlb_cluster.snapshots | expanduser }}"}
-          run_once: true
-
         - name: Record the shutdown as ended
           import_role:
             name: open_operation
             tasks_from: end
           when: inspected.is_open
+
+    - name: Note the start on this machine
+      power_log: {state: started, folder: "{{ hlb_cluster.snapshots | expanduser }}"}
+      run_once: true
 
     - name: Wait for the workloads that were ready before
       cluster_shutdown: {state: workloads_ready, hosts: "{{ started_hosts }}"}

@@ -1,6 +1,6 @@
 import { addTo } from '../../core/lists-by-key.ts';
 import { getOrAdd } from '../../core/memo.ts';
-import { type Pod, selects } from '../workloads/state.ts';
+import { type Pod, selects, titleOf } from '../workloads/state.ts';
 
 /** The order in which a shutdown stops pods. A round ends on all nodes before the next one begins. */
 export const rounds = ['stateless', 'stateful', 'file_servers', 'system'] as const;
@@ -10,6 +10,8 @@ export type Round = (typeof rounds)[number];
 export interface Storage {
   /** The namespaces with the node plugin of a CSI driver, such as rook-ceph and longhorn-system. */
   readonly namespaces: readonly string[];
+  /** The claims, as namespace/name, whose volume comes from a driver in their own namespace. */
+  readonly ownClaims: readonly string[];
   /** The Services of NFS, iSCSI and SMB. */
   readonly servers: readonly { readonly namespace: string; readonly selector: Pod['labels'] }[];
 }
@@ -17,15 +19,18 @@ export interface Storage {
 /** The highest value of a PriorityClass that is not built in. */
 const criticalPriority = 1_000_000_000;
 
-export function roundOf(pod: Pod, { namespaces, servers }: Storage): Round {
-  const isInSystem = pod.namespace === 'kube-system';
-  // Many drivers run in kube-system, where a pod with a claim is their user and not a part of them.
-  if (pod.priority >= criticalPriority || (namespaces.includes(pod.namespace) && !isInSystem)) return 'system';
-  const serves = ({ namespace, selector }: Storage['servers'][number]): boolean =>
-    namespace === pod.namespace && selects({ matchLabels: selector }, pod.labels);
-  if (servers.some(serves)) return 'file_servers';
-  if (pod.claims.length > 0) return 'stateful';
-  return isInSystem || pod.owner?.kind === 'DaemonSet' ? 'system' : 'stateless';
+export function roundOf(pod: Pod, { namespaces, ownClaims, servers }: Storage): Round {
+  const { namespace, claims } = pod;
+  const isInSystem = namespace === 'kube-system';
+  // A driver's namespace may also have its users, such as a monitor. kube-system has many drivers, and no storage.
+  const usesDriver = claims.some((name) => ownClaims.includes(titleOf({ namespace, name })));
+  if (namespaces.includes(namespace) && !isInSystem && !usesDriver) return 'system';
+  const serves = (server: Storage['servers'][number]): boolean =>
+    server.namespace === namespace && selects({ matchLabels: server.selector }, pod.labels);
+  const isCritical = pod.priority >= criticalPriority;
+  if (servers.some(serves) || (isCritical && claims.length > 0 && !usesDriver)) return 'file_servers';
+  if (claims.length > 0) return 'stateful';
+  return isCritical || isInSystem || pod.owner?.kind === 'DaemonSet' ? 'system' : 'stateless';
 }
 
 /** Leaves out static pods, which keep the API reachable, and pods without a node. */

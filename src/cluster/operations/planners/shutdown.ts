@@ -12,16 +12,14 @@ import { machineFindings, noAnswerFrom } from '../rollout.ts';
 export const shutdown: Planner = (situation) => {
   const { nodes, controlPlanes, survey } = situation;
   const states = controlPlanes.flatMap(({ name }) => survey.hosts[name]?.state ?? []);
-  const continues = survey.findings.some(({ code }) => code === 'cluster/shut-down');
+  // A single record may be that of a control plane that an earlier start has skipped.
+  const continues = states.length > 0 && states.every((state) => state.open_operation?.kind === 'shutdown');
   const reached = nodes.filter(({ name }) => survey.hosts[name]?.state !== undefined);
   // The note of this controller is no proof: somebody else may have started the cluster, and the network may be down.
   if (reached.length === 0) return { ...emptyPlan, findings: onCluster([noNodeAnswers]) };
   // The machines power off last, so one that is silent before then may still run its pods.
   const silent = continues && states.every(hasStoppedEtcd) ? [] : nodes.filter((node) => !reached.includes(node));
-  const parts = [
-    ...(survey.has_api ? [podPart(situation)] : []),
-    ...(continues ? [] : [expiryPart(situation, reached)]),
-  ];
+  const parts = survey.has_api ? [podPart(situation), expiryPart(situation, reached)] : [];
   const names = reached.map(({ name }) => name);
   const report = [
     ...parts.flatMap((part) => part.report),
@@ -31,8 +29,9 @@ export const shutdown: Planner = (situation) => {
   return {
     ...emptyPlan,
     findings: [
+      ...onCluster(continues || survey.has_api ? [] : [noApi]),
       ...silent.flatMap((node) => unreachable(situation, node)),
-      ...(continues || backup.obstacle === '' ? [] : onCluster([obstacle('backup/impossible', backup.obstacle)])),
+      ...(!survey.has_api || backup.obstacle === '' ? [] : onCluster([obstacle('backup/impossible', backup.obstacle)])),
       ...(continues ? [] : machineFindings(situation, 'maintenance')),
       ...parts.flatMap((part) => part.findings),
     ],
@@ -41,6 +40,12 @@ export const shutdown: Planner = (situation) => {
     report,
   };
 };
+
+const noApi = obstacle(
+  'api/unavailable',
+  'No API server is ready, so hlb can neither save a backup nor order the pods',
+  '"hlb plan" shows what is broken',
+);
 
 const noNodeAnswers = obstacle(
   'cluster/shut-down',
@@ -61,7 +66,7 @@ function unreachable({ survey }: Situation, { name }: NodeModel): readonly Findi
 const roundTexts: Readonly<Record<Round, string>> = {
   stateless: 'pods without volume claims',
   stateful: 'pods with volume claims',
-  file_servers: 'file servers',
+  file_servers: 'file servers, and critical pods with volume claims',
   system: 'pods of storage and of the system',
 };
 

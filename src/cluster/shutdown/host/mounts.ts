@@ -19,7 +19,8 @@ function mountsIn(mountinfo: string) {
  * would keep unwritten data, and make the machine hang. A driver mounts a disk once more under "plugins", for all pods of the node.
  */
 export function unusedMounts(mountinfo: string, isUsed: (uid: string) => boolean): readonly string[] {
-  const all = mountsIn(mountinfo).filter(({ isMemory }) => !isMemory);
+  // kubelet holds a raw block volume open with a loop device, and it has no file system to unmount.
+  const all = mountsIn(mountinfo).filter(({ isMemory, path }) => !isMemory && !path.includes('/volumeDevices/'));
   const used = new Set(all.flatMap(({ uid, device }) => (uid !== undefined && isUsed(uid) ? [device] : [])));
   return all
     .filter(({ uid, path, device }) =>
@@ -33,5 +34,8 @@ export function unusedMounts(mountinfo: string, isUsed: (uid: string) => boolean
 export const unmount = (paths: readonly string[]): Change =>
   run(
     ['sh', '-c', 'sync; for path; do umount -- "$path" || ! mountpoint -q -- "$path" || exit; done', 'sh', ...paths],
-    { summary: `write and unmount the volumes of the stopped pods: ${paths.length}`, timeoutMs: 600_000 },
+    {
+      summary: `write all data to disk${paths.length > 0 ? ', and unmount the volumes of the stopped pods' : ''}`,
+      timeoutMs: 600_000,
+    },
   );

@@ -49,7 +49,7 @@ function stopping({ pods, sidecars }: Params, running: readonly Container[], see
       'stop',
     ),
     ...stop(ending.filter(isSidecar), 'stop the sidecars of'),
-    ...(mounts.length > 0 ? [unmount(mounts)] : []),
+    ...(ending.length + mounts.length > 0 ? [unmount(mounts)] : []),
   ];
   return planOr(changes, 'none of these pods runs');
 }

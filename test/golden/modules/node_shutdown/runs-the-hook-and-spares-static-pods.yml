@@ -19,3 +19,7 @@ changes:
     summary: stop shop/db-0
     detach: true
     timeoutMs: 210000
+  - kind: run
+    argv: [sh, -c, 'sync; for path; do umount -- "$path" || ! mountpoint -q -- "$path" || exit; done', sh]
+    summary: write all data to disk
+    timeoutMs: 600000

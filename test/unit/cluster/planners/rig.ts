@@ -65,7 +65,8 @@ function readerFor({ workload, facts, edited = [], read }: Scene): Reader {
     updates: () => answered({ names: [], findings: [] }),
     offeredVersions: nothing,
     kubeletExpiry: () => answered((now + 200 * 86_400) * 1000),
-    podsToStop: () => answered(answered({ pods: workload?.pods ?? [], storage: { namespaces: [], servers: [] } })),
+    podsToStop: () =>
+      answered(answered({ pods: workload?.pods ?? [], storage: { namespaces: [], ownClaims: [], servers: [] } })),
     addons: () => answered({ ok: true, value: { releases: [], deadConversions: [] } }),
     keys: ({ name }) => answered({ host: name, providers: [], reloads: true, problem: '' }),
     hasUnverifiedSettings: () => answered(false),

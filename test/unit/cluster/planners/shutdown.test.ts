@@ -55,6 +55,19 @@ describe('a shutdown', () => {
     expect(refusalsOf(early)).toEqual(['w1 host/unreachable']);
   });
 
+  it('begins again if only a control plane that a start has skipped has the record', async () => {
+    const plan = await planned('shutdown', {
+      states: { cp3: stopped },
+      project: { backupObstacle: 'there is no key' },
+    });
+    expect([refusalsOf(plan), plan.work]).toEqual([['backup/impossible'], { continues: false }]);
+  });
+
+  it('does not power workers off because of an old note on the controller', async () => {
+    const states = { cp1: 'unreachable', cp2: 'unreachable', cp3: 'unreachable' };
+    expect(refusalsOf(await planned('shutdown', { states, project }))).toContain('cp1 host/unreachable');
+  });
+
   it('does not claim that nodes are off if none answers', async () => {
     const states = Object.fromEntries(allHosts.map((name) => [name, 'unreachable']));
     expect(refusalsOf(await planned('shutdown', { states, project }))).toEqual(['cluster/shut-down']);

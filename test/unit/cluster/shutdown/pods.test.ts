@@ -8,6 +8,7 @@ import { pod } from '../workloads/fixtures.ts';
 describe('the order of the pods', () => {
   const storage = {
     namespaces: ['rook-ceph', 'kube-system'],
+    ownClaims: ['rook-ceph/metrics'],
     servers: [{ namespace: 'shop', selector: { app: 'nfs' } }],
   };
   const [claims, daemon] = [['data'], { kind: 'DaemonSet', name: 'logs' }];
@@ -20,7 +21,9 @@ describe('the order of the pods', () => {
     ['stateful', { claims, namespace: 'kube-system' }],
     ['file_servers', { claims, labels: { app: 'nfs' } }],
     ['system', { claims, namespace: 'rook-ceph' }],
-    ['system', { claims, priority: 1_000_000_000 }],
+    ['stateful', { claims: ['metrics'], namespace: 'rook-ceph' }],
+    ['file_servers', { claims, priority: 1_000_000_000 }],
+    ['system', { priority: 1_000_000_000 }],
     ['system', { namespace: 'kube-system' }],
     ['system', { owner: daemon }],
   ])('is %s for %j', (round, changes) => expect(roundOf(pod(changes), storage)).toBe(round));
@@ -37,6 +40,7 @@ describe('the volumes that are unmounted', () => {
     ['252:1', `/var/lib/kubelet/pods/${second}/volumes/kubernetes.io~csi/shared/mount`],
     ['0:9', `/var/lib/kubelet/pods/${first}/volumes/kubernetes.io~secret/key`, 'tmpfs'],
     ['0:7', '/srv/nfs', 'nfs4'],
+    ['0:5', `/var/lib/kubelet/plugins/kubernetes.io/csi/volumeDevices/raw/dev/${first}`, 'devtmpfs'],
   ];
   const mountinfo = mounts
     .map(([device, path, type = 'ext4']) => `30 1 ${device} / ${path} rw - ${type} x rw\n`)
