@@ -37,6 +37,9 @@ export function doc(name: string | undefined, system: System): number {
   return refuse([problem('cli/unknown-name', `hlb has nothing with the name "${name}"`, help)], system);
 }
 
+/** Words that operators search for, with the beginning of the names of their settings. */
+const topics = new Map(Object.entries({ dns: 'dns_', haproxy: 'lb_', balancer: 'lb_', lb: 'lb_' }));
+
 function pagesOf(name: string): readonly Page[] {
   const module = createModules().find(name);
   const keyword = findKeyword(name);
@@ -44,7 +47,8 @@ function pagesOf(name: string): readonly Page[] {
   const guard = builtinGuards.find((one) => one.name === name);
   const called = functions.find((one) => one.name === name);
   const setting = settings.get(name);
-  const topic = name === 'dns' ? [...settings.values()].filter((one) => one.name.startsWith('dns_')) : [];
+  const prefix = topics.get(name);
+  const topic = prefix === undefined ? [] : [...settings.values()].filter((one) => one.name.startsWith(prefix));
   return [
     ...topic.map(settingPage),
     ...shippedPlaybooks().flatMap((one) => (one.name === name ? playbookPage(one) : [])),
