@@ -130,7 +130,8 @@ export const cliCodes = {
   },
   'cli/unknown-run': {
     title: 'There is no such run',
-    explanation: '"hlb runs list" shows the history of the cluster, and the runs whose journals are kept on this machine. The beginning of an id is enough.',
+    explanation:
+      '"hlb runs list" shows the history of the cluster, and the runs whose journals are kept on this machine. The beginning of an id is enough.',
   },
   'cli/no-events': {
     title: 'A run has left no events for a report',

@@ -7,10 +7,9 @@ import {
   deletionWords,
   type Grant,
   grantsIn,
-  revokedGroupsFile,
+  notingRevoked,
   type Role,
 } from '../../cluster/certificates/access.ts';
-import { hlbDirectory } from '../../cluster/kubeadm-config/files.ts';
 import { certificateFingerprints } from '../../cluster/model/certificate.ts';
 import { serverSideApply } from '../../cluster/objects/kubectl.ts';
 import { err, ok, type Result } from '../../core/result.ts';
@@ -131,10 +130,5 @@ export function recordCertificate(
 export const deleteBindings = (contact: ControlPlane, grants: readonly Grant[]): Promise<Result<string, string>> =>
   runOn(contact, [`${kubectl} ${quoteAll(deletionWords(grants))}`]);
 
-/** The file must outlast the power cut that makes a restore necessary. */
 export const noteRevoked = (host: ControlPlane, groups: readonly string[]): Promise<Result<string, string>> =>
-  runOn(host, [
-    `mkdir -p ${hlbDirectory}`,
-    `printf '%s\\n' ${quoteAll(groups)} >>${revokedGroupsFile}`,
-    `sync ${revokedGroupsFile} ${hlbDirectory}`,
-  ]);
+  runOn(host, notingRevoked(groups));

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { quoteAll } from '../../host/quote.ts';
 import { hlbDirectory } from '../kubeadm-config/files.ts';
 
 // Kubernetes cannot revoke a certificate, but a binding can be deleted. So `hlb kubeconfig` gives each person a binding of
@@ -45,4 +46,11 @@ export const deletionWords = (grants: readonly Grant[]): readonly string[] => [
   'clusterrolebindings',
   '--ignore-not-found',
   ...grants.map(({ binding }) => binding),
+];
+
+/** Returns the commands that add groups to `revokedGroupsFile`. It must outlast the power cut that makes a restore necessary. */
+export const notingRevoked = (groups: readonly string[]): readonly string[] => [
+  `mkdir -p ${hlbDirectory}`,
+  `printf '%s\\n' ${quoteAll(groups)} >>${revokedGroupsFile}`,
+  `sync ${revokedGroupsFile} ${hlbDirectory}`,
 ];

@@ -79,7 +79,10 @@ const addControlPlane: Story = {
       Promise.all(withoutFirst.control.map((host) => containersOf(cluster, host, ['etcd', 'kube-apiserver'])));
     const before = await running();
     await listHosts(cluster.lab, standard);
+    const revoked = '/etc/kubernetes/hlb/revoked-groups';
+    for (const host of withoutFirst.control) await cluster.ok(host, `echo hlb:view:earlier:0 >>${revoked}`);
     await measured(() => changes('add-control-plane.yml', '--allow', 'node/removed=cp1'));
+    await cluster.ok('cp1', `grep -x hlb:view:earlier:0 ${revoked}`);
     await cluster.ok('cp1', 'test ! -e /var/lib/hlb/removed');
     expect(await running()).toEqual(before);
     await changesNothing('add-control-plane.yml');

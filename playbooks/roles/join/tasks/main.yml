@@ -44,6 +44,19 @@
     encryption_source: "{{ hlb_survey.contact }}"
   when: hlb_node.is_control_plane and not join_node.joined
 
+# A restore repeats the revocations, also after all control planes have been replaced.
+- name: Give a control plane the list of revoked kubeconfigs
+  when: hlb_node.is_control_plane and not join_node.joined
+  block:
+    - name: Read the revoked kubeconfigs
+      revoked_access: {state: listed}
+      delegate_to: "{{ hlb_survey.contact }}"
+      register: join_revoked
+
+    - name: Note the revoked kubeconfigs
+      revoked_access: {state: noted, groups: "{{ join_revoked.groups }}"}
+      when: join_revoked.groups | length > 0
+
 - name: Join the cluster
   kubeadm_join:
     endpoint: "{{ hlb_cluster.endpoint }}"
