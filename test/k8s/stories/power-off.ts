@@ -191,7 +191,7 @@ const start: Story = {
         const ran = await starting;
         expect(ran.code, ran.stdout + ran.stderr).toBe(0);
       });
-      expect((await hlb(['runs'])).stdout).toMatch(/hlb shutdown --yes/);
+      expect((await hlb(['runs'])).stdout).toMatch(/ ok .* hlb shutdown -y/);
     }),
 };
 
