@@ -97,8 +97,10 @@
       loop: "{{ groups['leaving'] }}"
       when: hlb_node.runs_balancer
 
+# Check mode cannot predict the balancers after the steps above, so their guard would refuse.
 - name: Remove the API server from every balancer
   import_playbook: update-backends.yml
+  when: not ansible_check_mode
 
 - name: Remove the node from the cluster
   hosts: leaving

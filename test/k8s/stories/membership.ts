@@ -63,6 +63,7 @@ const removeControlPlane: Story = {
   to: withoutFirst,
   tolerates: leaderElection,
   run: async ({ cluster, measured }) => {
+    expect(await exits(0, 'remove cp1 --dry-run')).toContain('The checks have passed');
     await measured(() => changes('remove-control-plane.yml', '--limit', 'cp1'), namesOf(withoutFirst));
     await expectReset(cluster, 'cp1');
     await changesNothing('remove-control-plane.yml', '--limit', 'cp1');
