@@ -31,6 +31,8 @@ export interface FieldMeta {
   readonly expression?: boolean;
   /** The variable that a task uses if it leaves the parameter out. */
   readonly variable?: string;
+  /** A parameter that turns `variable` off if the task gives it, so that the task works without that variable. */
+  readonly unless?: string;
 }
 
 const missing = 'Required';

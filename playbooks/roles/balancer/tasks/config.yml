@@ -3,6 +3,7 @@
     state: "{{ balancer_state }}"
     placement: "{{ balancer_placement }}"
     servers: "{{ hlb_cluster.api_servers }}"
+    node: "{{ hlb_node }}"
     bind: "{{ hlb_node.balancer_address }}"
     port: "{{ hlb_cluster.lb_port }}"
     health_port: "{{ hlb_node.lb_health_port }}"

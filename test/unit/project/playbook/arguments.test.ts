@@ -128,6 +128,7 @@ describe('Literal arguments are compared with the module', () => {
     expect(argsOf(task('- haproxy_config: {bind: 192.0.2.1}\n'))).toEqual({
       bind: '192.0.2.1',
       servers: '{{ hlb_cluster.api_servers }}',
+      node: '{{ hlb_node }}',
     });
   });
 });

@@ -63,9 +63,14 @@ export const params = z
       int({ min: 10 }),
       'Maximum number of simultaneous connections, instead of `lb_max_connections`',
     ),
-    node: optional(computed(Node), 'The host as the inventory describes it, with settings such as `lb_idle_timeout`', {
-      variable: 'hlb_node',
-    }),
+    node: optional(
+      computed(Node),
+      'The host as the inventory describes it, with settings such as `lb_idle_timeout`; a task with its own `servers` has none by default',
+      {
+        variable: 'hlb_node',
+        unless: 'servers',
+      },
+    ),
     overwrite_edits: withDefault(
       bool(),
       false,

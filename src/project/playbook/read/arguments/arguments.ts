@@ -106,8 +106,8 @@ function fromVariables(
   const { fromVariables } = parametersOf(module);
   if (fromVariables.length === 0 || raw.dynamic !== undefined) return [];
   const given = new Set(raw.entries.map(({ name }) => parameterName(module, name)));
-  return fromVariables.flatMap(({ name, variable }) => {
-    if (given.has(name) || defaulted.has(name)) return [];
+  return fromVariables.flatMap(({ name, variable, unless }) => {
+    if ([name, unless].some((one) => typeof one === 'string' && (given.has(one) || defaulted.has(one)))) return [];
     const node = (text: string): YamlScalar => ({
       kind: 'scalar',
       value: text,

@@ -7,7 +7,7 @@ interface Parameters {
   /** Those that a task must give. */
   readonly required: readonly string[];
   /** Those that a task takes from a variable if it leaves them out. */
-  readonly fromVariables: readonly { readonly name: string; readonly variable: string }[];
+  readonly fromVariables: readonly { readonly name: string; readonly variable: string; readonly unless: unknown }[];
   /** True if there are rules that involve several parameters. */
   readonly haveRules: boolean;
 }
@@ -19,8 +19,8 @@ const ofSchema = perObject((params: z.ZodObject): Parameters => {
   return {
     required: fields.flatMap(([name, schema]) => (z.safeParse(schema, undefined).success ? [] : [name])),
     fromVariables: fields.flatMap(([name, schema]) => {
-      const variable = metaOf(schema)?.['variable'];
-      return typeof variable === 'string' ? [{ name, variable }] : [];
+      const { variable, unless } = metaOf(schema) ?? {};
+      return typeof variable === 'string' ? [{ name, variable, unless }] : [];
     }),
     haveRules: (params.def.checks ?? []).length > 0,
   };
