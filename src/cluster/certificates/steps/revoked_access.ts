@@ -43,6 +43,7 @@ export default defineStep({
   returns: z.object({
     groups: z.array(z.string()).optional().meta({ description: 'With `listed`: the revoked groups' }),
   }),
+  convergence: (p) => (p.state === 'listed' ? 'reads' : 'converges'),
   observe: (p, seen) =>
     p.state === 'enforced' && seen.maybe(revokedGroups)?.exists === true ? [revokedGroups, bindings] : [revokedGroups],
   plan: (p, seen) => {

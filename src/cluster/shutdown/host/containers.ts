@@ -3,7 +3,7 @@ import { command } from '../../../host/ask.ts';
 import type { Change } from '../../../host/change.ts';
 import { crictl, crictlWords } from '../../../host/crictl.ts';
 import { parseGoJson } from '../../../host/go-json.ts';
-import { quote } from '../../../host/quote.ts';
+import { quote, quoteAll } from '../../../host/quote.ts';
 import { runShell } from '../../../modules/contract/change.ts';
 import type { Seen } from '../../../modules/contract/define.ts';
 
@@ -36,13 +36,13 @@ export const runningContainers = (seen: Seen): readonly Container[] | undefined 
 
 /** As with kubelet, the preStop command and SIGTERM share the grace period, and a failed command does not prevent the stop. */
 function stopLine({ id, graceSeconds, preStop }: Container): string {
-  const hook = preStop && `${crictl} exec --sync --timeout ${graceSeconds} ${[id, ...preStop].map(quote).join(' ')}`;
+  const hook = preStop && `${crictl} exec --sync --timeout ${graceSeconds} ${quoteAll([id, ...preStop])}`;
   return `{ end=$(($(date +%s) + ${graceSeconds})); ${hook ?? ':'} >/dev/null 2>&1; stop ${quote(id)} $((end - $(date +%s))); } & pids="$pids $!"`;
 }
 
 /** Stops the containers at the same time. kubelet must not run, or it would start them again. */
 export function stopContainers(all: readonly Container[], summary: string): Change {
-  const script = `pids= code=0
+  const script = `pids='' code=0
 stop() { ${crictl} stop --timeout $(($2 > 2 ? $2 : 2)) "$1" >/dev/null; }
 ${all.map(stopLine).join('\n')}
 for pid in $pids; do wait $pid || code=1; done

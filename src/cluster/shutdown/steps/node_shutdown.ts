@@ -36,10 +36,13 @@ const openQuery = file(openOperationFile, { contentLimit: 64 * 1024 });
 const bootQuery = command(['cat', '/proc/sys/kernel/random/boot_id']);
 
 function stopping({ pods, sidecars }: Params, running: readonly Container[], seen: Seen): Plan {
+  const mountinfo = seen(mountsQuery).stdout;
+  if (!/^\d+ \d+ \d+:\d+ /.test(mountinfo))
+    return refuse('Expected a list of mounts in /proc/self/mountinfo, found other text');
   const named = pods && new Set(pods);
   const ending = running.filter(({ uid }) => named?.has(uid) ?? true);
   const staying = new Set(running.flatMap((one) => (ending.includes(one) ? [] : one.uid)));
-  const mounts = unusedMounts(seen(mountsQuery).stdout, (uid) => staying.has(uid));
+  const mounts = unusedMounts(mountinfo, (uid) => staying.has(uid));
   const isSidecar = ({ uid, name }: Container): boolean => sidecars.includes(`${uid}/${name}`);
   const stop = (some: readonly Container[], verb: string) =>
     some.length === 0 ? [] : [stopContainers(some, `${verb} ${someOf([...new Set(some.map(({ pod }) => pod))])}`)];

@@ -17,7 +17,7 @@ export default defineStep({
   name: 'power_log',
   summary: 'Notes on the controller that the cluster is switched off, or runs again',
   params,
-  convergence: (p) => (p.state === 'started' ? 'converges' : 'always'),
+  convergence: () => 'always',
   needs: (p) => [logNeed(p)],
   observe: () => [],
   plan: (p, _seen, inputs, { now }) => {

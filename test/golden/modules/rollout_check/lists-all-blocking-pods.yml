@@ -23,5 +23,6 @@ refuse: |-
      Delete them yourself. To let hlb delete them, add "--allow drain/unmanaged-pods"
   2. w1: A drain deletes the data of pods with an emptyDir: shop/db-0
      If they can do without that data, add "--allow drain/emptydir-data"
+  To accept all of them, add: --allow drain/unmanaged-pods --allow drain/emptydir-data
   Will be interrupted, because no other node matches its selectors and tolerations: shop/db
   The disruption budget shop/db allows no eviction, because it needs 1 of 1 pods. It holds shop/db-0 on w1

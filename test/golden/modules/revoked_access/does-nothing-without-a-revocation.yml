@@ -1,0 +1,4 @@
+why: No kubeconfig was revoked.
+params: {}
+host:
+  - { ask: { kind: file }, fact: { exists: false } }
