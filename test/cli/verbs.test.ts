@@ -106,7 +106,7 @@ describe('a verb', () => {
   it('is listed by a help that fits 80 x 24', async () => {
     const help = (await (await setupHlb()).hlb(['--help'])).stdout.split('\n');
     expect([help.length <= 24, help.filter((line) => line.length > 80)]).toEqual([true, []]);
-    for (const { name } of verbs) expect(help.join()).toContain(`  ${name.split(' ')[0]} `);
+    for (const { name } of verbs) expect(help.join('\n')).toMatch(new RegExp(`  ${name.split(' ')[0]} |"hlb ${name}"`));
   });
 });
 

@@ -7,7 +7,7 @@ import type { StatusOptions } from '../status/options.ts';
 export function addStatus(program: Command, system: System, end: End): void {
   const command = program
     .command('status')
-    .summary('show the nodes, the API, etcd, certificates and backups')
+    .summary('show nodes, API, etcd, certificates and backups, also as metrics')
     .description(
       'show the nodes, the API, etcd, the next expiry of a certificate, the last backup, and what is broken; changes nothing',
     );
