@@ -17,7 +17,7 @@ const project = () =>
   setupHlb({
     'hlb.yml': 'inventory: inventory.yml\n',
     'inventory.yml': lines(
-      'all: {vars: {ansible_host: 127.0.0.1, ansible_port: 1, ansible_ssh_retries: 0, kubernetes_version: 1.34.9}}',
+      'all: {vars: {ansible_host: 127.0.0.1, ansible_port: 1, ansible_ssh_retries: 0, kubernetes_version: 1.34.9, return_seconds: 1}}',
       'control_plane: {hosts: {cp1: {node_address: 192.0.2.11}, cp2: {node_address: 192.0.2.12}}}',
       'workers: {hosts: {w1: {node_address: 192.0.2.21}}}',
     ),
