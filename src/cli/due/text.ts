@@ -15,6 +15,9 @@ export interface PreviewedWork extends DueWork {
   readonly margin?: Margin;
 }
 
+/** The playbooks whose command has their name, and does exactly what they do. */
+const ownCommands = new Set(['upgrade.yml', 'start.yml']);
+
 /** Returns the operator's options for some playbooks, with these allowances. */
 function optionsWith(given: string, playbooks: readonly string[], allowances: readonly string[]): string {
   const options = optionsForOperation(given, playbooks);
@@ -33,7 +36,10 @@ export function commandOf(work: DueWork, given: string, allowances: readonly str
   const words = Object.entries(vars).map(([name, value]) => shellQuote(variableText(name, value)));
   const overrides = [...new Set([allow ?? [], allowances].flat())].map((code) => `--allow ${shellQuote(code)}`);
   const hosts = limit === undefined ? '' : `--limit ${shellQuote(limit)}`;
-  const name = playbook === 'upgrade.yml' && limit === undefined ? 'hlb upgrade' : `hlb play ${shellQuote(playbook)}`;
+  const name =
+    ownCommands.has(playbook) && limit === undefined
+      ? `hlb ${playbook.replace('.yml', '')}`
+      : `hlb play ${shellQuote(playbook)}`;
   return [name, options, hosts, ...overrides, ...words.map((word) => `-e ${word}`)]
     .filter((word) => word !== '')
     .join(' ');

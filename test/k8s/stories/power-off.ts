@@ -163,7 +163,7 @@ const shutdown: Story = {
       expect(await exits(3, 'plan')).toContain('has powered the cluster off');
       expect(await exits(3, 'shutdown')).toContain('No node answers');
       await powerOn(cluster);
-      expect(await exits(3, 'plan')).toContain('"hlb shutdown" has stopped its control plane');
+      expect(await exits(3, 'plan')).toMatch(/has stopped its control plane\n *hlb start\n/);
       await killedAt({ task: 'Wait until all nodes are ready' }, 'start.yml');
       await exits(0, 'start');
     }),
