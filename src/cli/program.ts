@@ -93,10 +93,27 @@ export function createProgram(system: System, end: End, wanted?: string): Comman
 }
 
 /** These get a line each. All others are only named, so that the help fits a screen. */
-const described =
-  'init adopt plan apply status kubeconfig runs support-bundle upgrade drain remove reboot patch restart shutdown backup restore rotate reset'.split(
-    ' ',
-  );
+const described = [
+  'init',
+  'adopt',
+  'plan',
+  'apply',
+  'status',
+  'kubeconfig',
+  'runs',
+  'support-bundle',
+  'upgrade',
+  'drain',
+  'remove',
+  'reboot',
+  'patch',
+  'restart',
+  'shutdown',
+  'backup',
+  'restore',
+  'rotate',
+  'reset',
+];
 /** The lines of "drain" and "shutdown" name these. */
 const counterparts = ['uncordon', 'start'];
 const forPlaybooks = ['play', 'check', 'playbooks', 'run', 'ping', 'facts', 'inventory', 'vars', 'vault'];
