@@ -16,7 +16,7 @@ export interface Redactor {
    * is not treated as a secret.
    */
   readonly register: (secret: string) => void;
-  /** Replaces registered secrets and the passwords in URLs, which need no registration. */
+  /** Replaces registered secrets, the passwords in URLs, and the data of a Secret in an error of the API. */
   readonly text: (text: string) => string;
   /** Also replaces whatever has the form of a secret. For the logs of other programs, in a file that others will read. */
   readonly strictText: (text: string) => string;
@@ -43,10 +43,10 @@ export function createRedactor(): Redactor {
   }
 
   const spansIn = (text: string): readonly Span[] =>
-    merged([...matcher.spansIn(text), ...pieces.spansIn(text), ...urlPasswords(text)]);
+    merged([...matcher.spansIn(text), ...pieces.spansIn(text), ...unregisteredSpans(text)]);
 
   function text(whole: string): string {
-    return secrets.size === 0 && !urlStart.test(whole) ? whole : replace(whole, spansIn(whole), () => placeholder);
+    return secrets.size === 0 && !marker.test(whole) ? whole : replace(whole, spansIn(whole), () => placeholder);
   }
 
   function json(value: Json): Json {
@@ -74,21 +74,24 @@ export function createRedactor(): Redactor {
   };
 }
 
-/**
- * Patterns for secrets in URLs: `http://user:password@host/`, a token in place of the user, and a completely
- * percent-encoded URL. The password ends at the last `@` before the path.
- */
-const urlSecrets = [
+/** The secrets that need no registration. */
+const unregistered = [
+  // In URLs: `http://user:password@host/`, a token in place of the user, and a completely percent-encoded URL.
+  // The password ends at the last `@` before the path.
   /:\/\/[^\s/?#:@'"]*:([^\s/'"]+)@/g,
   /:\/\/([A-Za-z0-9_-]{20,})@/g,
   /%3A%2F%2F(?:(?!%3A|%2F|%40)[^\s&])*%3A((?:(?!%2F)[^\s&])+)%40/gi,
+  // In the API's errors about a Secret: a rejected patch has the whole object, and a rejected apply the value that is no text.
+  /kind Secret: .{0,100}?patch: Invalid value: (.*(?=": )"|.*)/g,
+  /\.(?:stringData|data)\.\S{1,253}: expected string, got &value\.valueUnstructured\{Value:(.*(?=\})|.*)/g,
 ];
 
-const urlStart = /:\/\/|%2F%2F/i;
+/** Every match of `unregistered` has one of these. */
+const marker = /:\/\/|%2F%2F|kind Secret: |valueUnstructured/i;
 
 /** Returns whether a value may have a secret that needs no registration. */
 function hasUnregistered(value: Json): boolean {
-  if (typeof value === 'string') return urlStart.test(value);
+  if (typeof value === 'string') return marker.test(value);
   if (value === null || typeof value !== 'object') return false;
   if (isJsonList(value)) return value.some(hasUnregistered);
   return (
@@ -105,9 +108,9 @@ function masked(value: Json): Json {
   return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, masked(item)]));
 }
 
-function urlPasswords(text: string): readonly Span[] {
-  if (!urlStart.test(text)) return [];
-  return urlSecrets.flatMap((pattern) =>
+function unregisteredSpans(text: string): readonly Span[] {
+  if (!marker.test(text)) return [];
+  return unregistered.flatMap((pattern) =>
     Array.from(text.matchAll(pattern), (match) => {
       const [whole, secret = ''] = match;
       const start = match.index + whole.lastIndexOf(secret);

@@ -353,4 +353,20 @@ describe('add-ons', skipFor(noKubernetesReason()), () => {
     await apply(addons);
     expect(await planned(addons)).toEqual([]);
   });
+
+  it.each([3, 4])('keep the values of a Secret out of the errors of the module helm, with Helm %i', async (major) => {
+    const installed = async (name: string, pin: number | string): Promise<Played> => {
+      const secret = { apiVersion: 'v1', kind: 'Secret', metadata: { name }, stringData: { pin, word: 'plum-pie' } };
+      const chart = join(dir, writeChart(dir, name, { templates: [secret] }));
+      const helm = { name, namespace: 'default', chart_ref: chart, kubeconfig: '/etc/kubernetes/admin.conf' };
+      put(dir, 'helm.yml', JSON.stringify([{ hosts: 'cp1', gather_facts: false, tasks: [{ helm }] }]));
+      return playOn(api, dir, {}, ['helm.yml'], major);
+    };
+    await ends('well', installed(`upgraded${major}`, 'none'));
+    for (const name of [`upgraded${major}`, `new${major}`]) {
+      const said = await ends('badly', installed(name, 731904));
+      expect(said).toContain('Secret');
+      expect.soft(said).not.toMatch(new RegExp(`731904|plum-pie|${btoa('plum-pie')}`));
+    }
+  });
 });

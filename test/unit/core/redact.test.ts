@@ -106,6 +106,19 @@ describe('the redactor', () => {
     expect(text('postgres runs on worker01 and example.com')).toBe('postgres runs on worker01 and example.com');
   });
 
+  it.each([
+    [
+      String.raw`cannot patch "db" with kind Secret:  "" is invalid: patch: Invalid value: "{\"data\":{\"a\":\"cGll\"}}": json: cannot unmarshal`,
+      'cannot patch "db" with kind Secret:  "" is invalid: patch: Invalid value: ********: json: cannot unmarshal',
+    ],
+    [
+      'Kind=Secret): .stringData.pin: expected string, got &value.valueUnstructured{Value:731904}',
+      'Kind=Secret): .stringData.pin: expected string, got &value.valueUnstructured{Value:********}',
+    ],
+  ])('hides the data of a Secret in the error %s', (error, shown) => {
+    expect(redactorOf().json({ stderr: error })).toEqual({ stderr: shown });
+  });
+
   it('hides the password of a URL that nobody registered', () => {
     const { text } = createRedactor();
     expect(text('get http://u:SECRET@host/ now')).toBe('get http://u:********@host/ now');
