@@ -58,6 +58,8 @@ describe('a verb', () => {
     [['upgrade', 'latest'], 'a version such as'],
     [['backup', '--dry-run', 'verify'], 'options come after'],
     [['reset', 'w1'], 'too many arguments'],
+    [['runs', 'shwo'], 'Did you mean "show"?'],
+    [['runs', '20270110'], 'hlb runs show 20270110'],
   ])('refuses %j before it connects', async (words, text) => {
     expect(await (await project()).hlb(words)).toMatchObject({ code: 5, stderr: expect.stringContaining(text) });
   });

@@ -1,4 +1,6 @@
 import type { Command } from 'commander';
+import { didYouMean } from '../../core/suggest.ts';
+import { quote } from '../../host/quote.ts';
 import { addLimitOption } from '../play/add-options.ts';
 import type { LockBreakOptions, LockOptions } from '../runs/lock.ts';
 import type { RunsOptions } from '../runs/read-history.ts';
@@ -12,10 +14,18 @@ export function addRuns(program: Command, system: System, end: End): void {
     addReadOnlyOptions(addInputOptions(command.option('--local', 'do not ask the cluster')), 'as JSON');
   const list = runs
     .command('list', { isDefault: true })
-    .description("list the cluster's history and your runs on this machine, the latest first");
-  withCluster(list).action(async (options: RunsOptions) =>
-    end(await (await import('../runs/show-runs.ts')).listRuns(options, system)),
-  );
+    .description("list the cluster's history and your runs on this machine, the latest first")
+    // As the default command, it also receives a misspelled one.
+    .allowExcessArguments();
+  withCluster(list).action(async (options: RunsOptions) => {
+    const [word] = list.args;
+    if (word !== undefined) {
+      const names = runs.commands.map((command) => command.name());
+      const help = didYouMean(word, names) ?? `To see one run: hlb runs show ${quote(word)}`;
+      runs.error(`error: expected one of the commands ${names.join(', ')}, found "${word}". ${help}`);
+    }
+    end(await (await import('../runs/show-runs.ts')).listRuns(options, system));
+  });
   const show = runs
     .command('show')
     .argument('[run]', "the id of a run, or its beginning; by default your last run, or else the cluster's")
