@@ -23,6 +23,10 @@
   any_errors_fatal: true
   vars:
     is_shut_down: &is_shut_down "{{ ansible_play_hosts_all | map('extract', hostvars, ['inspected', 'is_open']) is any }}"
+    # Of one or two control planes, etcd needs each.
+    without_it: >-
+      {{ '' if hlb_node.is_control_plane and groups.control_plane | length < 3
+      else '. To go on without it, add "--allow host/unreachable=' ~ inventory_hostname ~ '"' }}
   tasks:
     - name: Wait until the machine answers
       wait_for_connection:
@@ -36,8 +40,7 @@
       assert:
         that: returned.elapsed is defined
         fail_msg: >-
-          It does not answer, and nothing has been started. Switch it on, and run "hlb start" again.
-          To go on without it, add "--allow host/unreachable={{ inventory_hostname }}"
+          It does not answer, and nothing has been started. Switch it on, and run this command again{{ without_it }}
         quiet: true
 
     - name: Look for the record of a shutdown
@@ -60,8 +63,8 @@
       assert:
         that: ansible_check_mode or kubelet is success
         fail_msg: >-
-          Its kubelet is not healthy, and the control plane has not been started. "hlb plan" and "journalctl -u kubelet" show why.
-          To go on without it, add "--allow host/unreachable={{ inventory_hostname }}"
+          Its kubelet is not healthy, and the control plane has not been started.
+          "hlb plan" and "journalctl -u kubelet" show why{{ without_it }}
         quiet: true
 
     - name: List the pods that run
