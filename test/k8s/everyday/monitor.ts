@@ -15,7 +15,7 @@ const ordinary = (word: string): string => `${word}-pie-${randomInt(1000, 9999)}
 const proxyFile = '/etc/systemd/system/containerd.service.d/planted.conf';
 const registryFolder = '/etc/containerd/certs.d/planted.example.org';
 const manifest = '/etc/kubernetes/manifests/kube-apiserver.yaml';
-const stopped = '/etc/kubernetes/kube-apiserver.stopped';
+const working = '/etc/kubernetes/kube-apiserver.working';
 
 /** Adds lines to the logs of kubelet, containerd, etcd and haproxy on cp1. */
 const logging = (lines: readonly string[]): string => `while IFS= read -r line; do
@@ -128,20 +128,27 @@ sed -n 's/.*client-key-data: //p' /etc/kubernetes/admin.conf`);
     const healthy = await exits(0, 'status --prometheus');
     expect(healthy).toMatch(/^hlb_api_margin\{.*\} 3$/m);
 
-    await onControlPlanes(
-      `mv ${manifest} ${stopped}; crictl ps -q --name kube-apiserver | xargs -r crictl stop --timeout 0`,
-    );
+    // The API servers crash. Without a manifest, kubelet would delete their logs.
+    await onControlPlanes(`cp -p ${manifest} ${working}
+sed 's/- kube-apiserver$/&\\n    - --no-such-flag/' ${working} >${manifest}
+crictl ps -q --name kube-apiserver | xargs -r crictl stop --timeout 0`);
+    for (const host of standard.control)
+      await until(`the crash on ${host}`, 120_000, async () => {
+        const { code } = await cluster.run(host, 'grep -q no-such-flag /var/log/pods/*/kube-apiserver/*.log');
+        return code === 0;
+      });
     const lost = fileWith('lost.yml', 'workers: {hosts: {w2: {ansible_host: 127.0.0.1, ansible_port: 1}}}');
     // Only the API has a Secret that no pod uses.
     const known = [...secrets, used].filter((one) => one !== unused);
     const broken = await bundle('broken.tar.gz', known, '-i', lost);
     expect(broken.get('README.txt')).toMatch(/hosts\/w2 is missing.*Cannot list the Secrets/s);
+    expect(broken.get('hosts/cp3/kube-apiserver.log')).toContain('unknown flag: --no-such-flag');
     const down = await exits(0, 'status --prometheus');
     expect(down).toMatch(/^hlb_api_margin\{.*\} 0$/m);
     expect(down).toMatch(/^hlb_certificate_expiry_seconds\{.*host="cp1",name="apiserver"\} \d{8}$/m);
   } finally {
     rmSync(folder, { recursive: true });
-    await onControlPlanes(`[ ! -e ${stopped} ] || mv ${stopped} ${manifest}`);
+    await onControlPlanes(`[ ! -e ${working} ] || mv ${working} ${manifest}`);
     await onCp1(`rm -rf ${proxyFile} ${registryFolder}
 rmdir --ignore-fail-on-non-empty "$(dirname ${proxyFile})" "$(dirname ${registryFolder})" || true`);
     const removal = 'delete pod/planted secret/planted --ignore-not-found --request-timeout=10s';
