@@ -82,6 +82,12 @@
         balancer_keep_loaded: true
       when: hlb_node.runs_balancer
 
+    - name: Wait until the bridge has made the node ready
+      import_role:
+        name: network
+        tasks_from: ready
+      when: network_choice.install == 'bridge'
+
     - name: Wait until the new control plane is healthy
       node_wait:
         node: "{{ hlb_node }}"

@@ -44,6 +44,12 @@
         tasks_from: config
       when: hlb_node.runs_balancer
 
+    - name: Wait until the bridge has made the node ready
+      import_role:
+        name: network
+        tasks_from: ready
+      when: network_choice.install == 'bridge'
+
     - name: Give the Node its labels, taints and serving certificate
       import_role:
         name: node_settings

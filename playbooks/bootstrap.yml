@@ -60,7 +60,7 @@
       any_errors_fatal: true
       when: not join_node.joined and join_node.unfinished == '' and not ansible_check_mode
 
-    # The control planes join one at a time, and each kubeadm would pull the images only then.
+    # Each kubeadm would pull the images only when its turn has come.
     - name: Prepare all new control planes side by side
       when: [hlb_node.is_control_plane, not join_node.joined, not ansible_check_mode, hlb_cluster.offline_folder | length == 0]
       block:
@@ -69,11 +69,12 @@
             name: settings
             tasks_from: stage
 
-        # kubeadm tries again, and reports a failure in its own words.
-        - name: Pull the images of the control plane
+        - name: Pull the images of the control plane while the balancers start
           command: kubeadm init phase preflight --config {{ settings_staged.config | quote }} --ignore-preflight-errors=all
           environment: {NO_PROXY: "*"}
-          failed_when: false
+          async: 1800
+          poll: 0
+          register: join_pull
           disrupts: nothing
 
 - name: Install the API balancers
@@ -102,6 +103,12 @@
       cluster_backup:
         state: announced
       when: hlb_survey.joined | length == 0 and inventory_hostname == hlb_survey.contact
+
+    - name: Wait for the images of the first control plane
+      import_role:
+        name: join
+        tasks_from: pulled
+      when: inventory_hostname == hlb_survey.contact
   roles:
     - role: create_cluster
       when: not hlb_survey.has_api and inventory_hostname == hlb_survey.contact
@@ -119,12 +126,21 @@
         name: join
         tasks_from: read
 
-# They pull their images and start their pods while the control planes join.
-- name: Join the workers of a new cluster
+# They pull the images of the plugin and start its pods while the control planes join.
+- name: Join the workers that run the network plugin of a new cluster
   hosts: "{{ hlb_cluster.patterns.workers_not_skipped }}"
-  roles:
-    - role: join
-      when: not hlb_survey.has_api
+  tasks:
+    - name: Join before the control planes
+      when: network_choice.install == 'plugin' and network_is_early and not ansible_check_mode
+      block:
+        - name: Join the worker
+          import_role:
+            name: join
+
+        - name: Read again whether the worker has joined
+          import_role:
+            name: join
+            tasks_from: read
 
 - name: Start the network plugin of a new cluster
   hosts: control_plane
@@ -135,9 +151,16 @@
         tasks_from: plugin
       when: network_choice.install == 'plugin' and network_is_early and not ansible_check_mode
 
-- name: Join the control planes, one at a time
-  hosts: control_plane
-  serial: 1
+# A cluster that is in use gets one control plane at a time. In a new one, only the members of etcd take turns.
+- name: Join the nodes
+  hosts: "{{ 'control_plane' if hlb_survey.has_api else hlb_cluster.patterns.nodes_not_skipped }}"
+  serial: "{{ 1 if hlb_survey.has_api else '100%' }}"
+  pre_tasks:
+    - name: Wait for the images of the other control planes
+      import_role:
+        name: join
+        tasks_from: pulled
+      when: inventory_hostname != hlb_survey.contact
   roles:
     - join
 
@@ -147,6 +170,41 @@
   roles:
     - role: join
       when: hlb_survey.has_api
+
+- name: Verify every node
+  hosts: "{{ hlb_cluster.patterns.nodes }}"
+  roles:
+    - verify
+
+# The nodes become ready during the next play.
+- name: Prepare the nodes for the pod network
+  hosts: "{{ hlb_cluster.patterns.nodes }}"
+  tasks:
+    - name: Refuse or accept network policies
+      import_role:
+        name: network
+        tasks_from: policies
+
+    - name: Prepare the node
+      import_role:
+        name: network
+        tasks_from: node
+
+# Before the test of the network, which needs the serving certificates to run commands in pods.
+- name: Give every Node its labels, taints and serving certificate
+  hosts: "{{ hlb_cluster.patterns.nodes }}"
+  roles:
+    - role: node_settings
+      when: hlb_survey.has_api or not ansible_check_mode
+
+# CoreDNS starts during the next play.
+- name: Install the pod network
+  hosts: "{{ hlb_cluster.patterns.nodes }}"
+  tasks:
+    - name: Install the pod network
+      import_role:
+        name: network
+        tasks_from: install
 
 # A host receives the CA of the cluster when it joins.
 - name: Make the balancers verify the certificates of API servers
@@ -169,19 +227,7 @@
         balancer_keep_loaded: true
         balancer_ca: "{{ cluster_ca.content | b64decode if hlb_cluster.lb_placement == 'external' else '' }}"
 
-- name: Verify every node
-  hosts: "{{ hlb_cluster.patterns.nodes }}"
-  roles:
-    - verify
-
-# Before the test of the network, which needs the serving certificates to run commands in pods.
-- name: Give every Node its labels, taints and serving certificate
-  hosts: "{{ hlb_cluster.patterns.nodes }}"
-  roles:
-    - role: node_settings
-      when: hlb_survey.has_api or not ansible_check_mode
-
-- name: Install and test the pod network
+- name: Test the pod network
   hosts: "{{ hlb_cluster.patterns.nodes }}"
   roles:
     - network
@@ -194,3 +240,12 @@
         name: backup
         tasks_from: first-schedule
       when: inventory_hostname not in hlb_survey.joined
+
+# The next command finds the cluster at rest.
+- name: Wait for CoreDNS
+  hosts: control_plane
+  tasks:
+    - name: Wait for the pod that has moved
+      import_role:
+        name: network
+        tasks_from: settled-dns

@@ -21,6 +21,7 @@ export { default as cluster_trust } from './certificates/steps/cluster_trust.ts'
 export { default as container_image } from './containerd/modules/container_image.ts';
 export { default as containerd } from './containerd/steps/containerd.ts';
 export { default as control_plane_upgrade } from './configuration/steps/kubeadm_config/upgrade.ts';
+export { default as coredns_pods } from './network/steps/coredns_pods.ts';
 export { default as crictl_wait } from './containerd/modules/crictl_wait.ts';
 export { default as due } from './rules/modules/due.ts';
 export { default as due_rule } from './rules/steps/due_rule.ts';

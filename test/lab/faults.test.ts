@@ -50,8 +50,8 @@ describe('when hosts fail while a playbook runs, hlb', skipFor(reason), () => {
     };
     for (const [index, [host, text]] of Object.entries([
       ['cp1', 'Validate the settings, and write the files'],
-      ['w1', 'Join the workers of a new'],
-      ['cp2', 'BATCH 2 of'],
+      ['cp2', 'PLAY [Join the nodes]'],
+      ['w1', 'Join the workers of an existing'],
     ] as const)) {
       const boot = await bootOf(host);
       const run = rig.start(index === '0' ? args : [...args, '--resume-anyway']);

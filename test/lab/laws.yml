@@ -170,6 +170,8 @@
   elsewhere: test/k8s/addons.test.ts
 - addon_removal: {name: shop, state: forgotten}
   elsewhere: test/k8s/addons.test.ts
+- coredns_pods: {state: spread}
+  story: bootstrap
 - network_proof: {}
   story: bootstrap
 - due: {reason: its certificates expire in 41 days, playbook: renew-certificates.yml}

@@ -1,3 +1,4 @@
+import { etcdPeerPort } from '../model/components.ts';
 import { advised } from '../model/advised.ts';
 import { trustedFile } from '../model/backup-places.ts';
 import type { Finding, Work } from '../model/finding.ts';
@@ -271,9 +272,6 @@ export const unknownEtcdMembers: Rule = ({ cluster, node, api: { etcd }, contact
     });
 };
 
-/** https://kubernetes.io/docs/reference/networking/ports-and-protocols/ */
-const peerPort = 2380;
-
 /** Lists the ports of the ready control planes that the survey tries from a host. */
 export function portsToTry({
   cluster,
@@ -283,7 +281,7 @@ export function portsToTry({
 }: Pick<NodeView, 'cluster' | 'node' | 'state' | 'ready'>): readonly ApiServer[] {
   const ports = [
     ...(node.runs_balancer && (state.joined || !node.is_node) ? [cluster.api_port] : []),
-    ...(state.health?.etcd_problem ? [peerPort] : []),
+    ...(state.health?.etcd_problem ? [etcdPeerPort] : []),
   ];
   return cluster.control_planes
     .filter(({ name }) => name !== node.name && ready.includes(name))
@@ -294,7 +292,7 @@ const blockedText = ({ blocked }: NodeView): string =>
   `it cannot connect to ${blocked.map(({ name, port }) => `${name}:${port}`).join(', ')}. Check the firewalls and routes between these hosts`;
 
 export const partitioned: Rule = (view) =>
-  view.blocked.some(({ port }) => port === peerPort)
+  view.blocked.some(({ port }) => port === etcdPeerPort)
     ? { kind: 'broken', reason: `a network partition separates its etcd from the quorum: ${blockedText(view)}` }
     : undefined;
 

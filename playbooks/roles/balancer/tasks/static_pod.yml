@@ -34,6 +34,7 @@
     port: "{{ hlb_cluster.lb_port }}"
     cgroup_driver: "{{ hlb_cluster.cgroup_driver }}"
     local_storage_isolation: "{{ hlb_node.kubelet_config.localStorageCapacityIsolation | default(true) }}"
+  register: balancer_started
 
 - name: Stop that kubelet without stopping the balancer
   kubelet_standalone:
@@ -46,4 +47,6 @@
   crictl_wait:
     pod: haproxy-apiserver-lb
     container: haproxy
+    # The start has watched it for as long.
+    stable: "{{ 0 if balancer_started is changed else omit }}"
   register: balancer_container

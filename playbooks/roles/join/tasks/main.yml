@@ -24,12 +24,12 @@
 
 - name: Remove an earlier installation of the host from the cluster
   include_tasks: forget.yml
-  when: not join_node.belongs
+  when: hlb_survey.has_api and not join_node.belongs
 
 - name: Create a token and a certificate key for the join
   kubeadm_token:
     ttl: 30m
-    certificate_key: "{{ hlb_node.is_control_plane }}"
+    certificate_key: "{{ join_control_planes | length > 0 }}"
   delegate_to: "{{ hlb_survey.contact }}"
   run_once: true
   no_log: true
@@ -65,6 +65,7 @@
     control_plane: "{{ hlb_node.is_control_plane }}"
     certificate_key: "{{ join_secrets.certificate_key if hlb_node.is_control_plane else omit }}"
     advertise_address: "{{ hlb_node.node_address if hlb_node.is_control_plane else omit }}"
+    after: "{{ join_predecessor if hlb_node.runs_etcd and hlb_node != join_control_planes[0] else omit }}"
     api_port: "{{ hlb_cluster.api_port }}"
     node_registration: "{{ settings_staged.node_registration }}"
     patches: "{{ settings_staged.patches }}"

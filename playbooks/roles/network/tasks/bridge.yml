@@ -12,13 +12,3 @@
   import_tasks: bridge-service.yml
   vars:
     network_bridge_subnet: "{{ network_choice.pod_subnet }}"
-
-- name: Wait until hlb-pod-network has configured the bridge
-  wait_for:
-    path: /etc/cni/net.d/10-hlb-bridge.conflist
-    timeout: 120
-    msg: The node has no range for its pods. See "journalctl -u hlb-pod-network" there, and "podCIDRs" of its Node
-  when: not ansible_check_mode
-
-- name: Wait until the node is ready
-  import_tasks: ready.yml

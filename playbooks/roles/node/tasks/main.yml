@@ -17,14 +17,14 @@
   vars:
     offline_selection: "{{ preflight_machine.offline }}"
 
+- name: Install required packages, and the kernel modules and the SELinux policy that the node lacks
+  host_packages:
+    names: "{{ preflight_machine.system.packages + hlb_node.node_packages }}"
+  when: (preflight_machine.system.packages + hlb_node.node_packages) | length > 0
+
 - name: Adapt the system
   import_role:
     name: system
-
-- name: Install required packages
-  host_packages:
-    names: "{{ hlb_node.node_packages }}"
-  when: hlb_node.node_packages | length > 0
 
 - name: Keep a default route from router advertisements
   include_tasks: router-advertisements.yml

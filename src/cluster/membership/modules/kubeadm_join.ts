@@ -1,10 +1,13 @@
 import { stringify } from 'yaml';
 import { z } from 'zod';
 import { criSocket, kubeadmApi, kubeadmTimeouts } from '../../kubeadm-config/documents.ts';
+import { endpointText } from '../../../core/address.ts';
 import { jsonFields } from '../../../core/value.ts';
-import { file } from '../../../host/ask.ts';
+import { file, wait } from '../../../host/ask.ts';
 import type { Change } from '../../../host/change.ts';
 import { contentOf } from '../../../host/content.ts';
+import { kubeletCertificate } from '../../../host/kubelet-files.ts';
+import { quote } from '../../../host/quote.ts';
 import { runShell, writeFile } from '../../../modules/contract/change.ts';
 import { defineModule, type Plan, type Seen } from '../../../modules/contract/define.ts';
 import { hasJoined, isRegistered, progressQueries, unfinishedOf } from '../../../modules/contract/kubeadm-progress.ts';
@@ -28,6 +31,7 @@ import {
   preflightFlag,
   standaloneDropIn,
 } from '../../../modules/contract/kubernetes.ts';
+import { etcdPeerPort } from '../../model/components.ts';
 import { apiServerReady, ignoredErrorsParam, markedScript, marking, skipFlag } from '../host/kubeadm-run.ts';
 
 const params = z
@@ -40,6 +44,10 @@ const params = z
       secret: true,
     }),
     advertise_address: optional(filledText(), "The node's own address; control planes need it"),
+    after: optional(
+      filledText(),
+      'Address of a control plane that joins at the same time. This join begins when the etcd of that one has started, or after two minutes',
+    ),
     api_port: withDefault(int({ min: 1, max: 65535 }), 6443, 'Port of the API server'),
     node_registration: withDefault(
       dict(json()),
@@ -102,6 +110,22 @@ function passedPhases(seen: Seen): readonly string[] {
   return joinFiles.some((one) => seen(one).exists) ? ['preflight'] : [];
 }
 
+/**
+ * etcd accepts one new member at a time, and kubeadm tries again only for a short time. A predecessor that has failed does not
+ * stop this join.
+ */
+const turnQuery = (host: string) =>
+  wait({ kind: 'tcp', host, port: etcdPeerPort, open: true, timeoutMs: 1000 }, { timeoutMs: 120_000, intervalMs: 250 });
+
+/**
+ * The kubelet of a control plane gets its certificate from its own API server, and doubles its pause after each attempt. A restart
+ * ends that pause when the server is ready.
+ */
+function hurryKubelet(p: Params): string {
+  const url = quote(`https://${endpointText(p.advertise_address ?? '', p.api_port)}/readyz`);
+  return `until curl -q -g -skf --noproxy '*' -m 3 ${url}; do sleep 0.5; done; [ -e ${kubeletCertificate} ] || systemctl restart kubelet`;
+}
+
 const startKubelet: Change = { kind: 'systemctl', verb: 'start', unit: 'kubelet.service', scope: 'system' };
 
 function join(p: Params, seen: Seen): Plan {
@@ -109,12 +133,13 @@ function join(p: Params, seen: Seen): Plan {
   // The file contains the token and the key, so it is removed even if kubeadm fails.
   const argv = ['kubeadm', 'join', '--config', configPath, ...flags];
   const script = `${markedScript(argv)}; code=$?; rm -f ${configPath}; exit $code`;
+  const beside = p.control_plane ? `{ ${hurryKubelet(p)}; } >/dev/null 2>&1 &\ntrap 'kill $! 2>/dev/null' EXIT\n` : '';
   return plan([
     ...marking('join', seen),
     ...(isRegistered(seen.maybe) ? [startKubelet] : []),
     { kind: 'make-directory', path: '/etc/kubernetes', parents: true },
     writeFile(configPath, contentOf(configOf(p)), { mode: 0o600 }),
-    runShell(script, {
+    runShell(beside + script, {
       detach: true,
       timeoutMs: p.timeout * 1000,
       summary: `kubeadm join ${p.endpoint}${p.control_plane ? ' as a control plane' : ''}`,
@@ -151,7 +176,14 @@ export default defineModule({
   }),
   farReaching: true,
   convergence: () => 'converges',
-  observe: (_, seen) => [bootstrap, dropIn, etcdManifest, apiManifest, ...progressQueries(seen.maybe)],
+  observe: (p, seen, _inputs, { check }) => [
+    bootstrap,
+    dropIn,
+    etcdManifest,
+    apiManifest,
+    ...progressQueries(seen.maybe),
+    ...(p.after === undefined || check || seen.maybe(etcdManifest)?.exists !== false ? [] : [turnQuery(p.after)]),
+  ],
   plan: (p, seen) => {
     const joined = hasJoined(seen.maybe);
     const complete = joined && (!p.control_plane || (seen(etcdManifest).exists && seen(apiManifest).exists));
