@@ -39,6 +39,8 @@ export interface DueOptions extends InputOptions, OutputOptions, ReachOptions {
   readonly binds?: { readonly file: string; readonly saved?: BoundInputs };
   /** The project, if it must not be read again. */
   readonly input?: Input;
+  /** A survey of that project that has just been made. */
+  readonly survey?: Judged | undefined;
 }
 
 export interface FoundDue {
@@ -71,7 +73,8 @@ export async function findDue(
   let found: FoundDue | undefined;
   const limit = options.limit === undefined ? undefined : limitHosts(options.limit, input.inventory);
   const only = limit && new Set(limit.hosts);
-  const setting = { input, diagnostics: limit?.diagnostics ?? [], options, passwords: known, system };
+  const { survey } = options;
+  const setting = { input, diagnostics: limit?.diagnostics ?? [], options, passwords: known, survey, system };
   const code = await readOnlyRun(setting, async ({ run: context, gate, preparer, lastSurvey, passwords, refuse }) => {
     const usual = { ...context.options, controller: { ...context.options.controller, ...limits } };
     const reads = options.binds && collectPlanInputs(usual, input, options, options.binds.file);

@@ -121,12 +121,16 @@ export async function applyDue(options: ApplyOptions, given: string, system: Sys
     }
   }
   let applied = found.input;
+  let survey: FoundDue['survey'];
   const texts = new Map([[duePath, duePlayText(due, localOrShipped)]]);
   const code = await play([duePath], { ...options, fuse: true, yes: true }, system, {
     texts,
     plan: appliedPlan(due, found.redactor),
     given,
     passwords: found.passwords,
+    onRest: (judged) => {
+      survey = judged;
+    },
     afterwards: (input) => {
       applied = input;
       return offerSettings(input, options, system);
@@ -135,7 +139,7 @@ export async function applyDue(options: ApplyOptions, given: string, system: Sys
   if (code !== exitCodes.ok) return code;
   // The result is judged by the inventory that was applied, since the operator may have begun the next edit meanwhile.
   const input = { ...applied, playbooks: found.input.playbooks, diagnostics: [] };
-  const after = await findDue('due.yml', { ...options, input }, system, found.passwords);
+  const after = await findDue('due.yml', { ...options, input, survey }, system, found.passwords);
   if (typeof after === 'number') return after;
   const edited = await editsSince(applied);
   if (edited !== undefined) {

@@ -47,6 +47,10 @@ export interface GateOptions {
   readonly given: string;
   readonly paint: Paint;
   readonly failedRepairs: FailedRepairs;
+  /** A survey that has just been made. It replaces that of an operation that only reads. */
+  readonly known?: Judged | undefined;
+  /** Receives the survey that has ended an operation, and undefined when the next one begins. */
+  readonly onRest?: ((judged: Judged | undefined) => void) | undefined;
   /** Receives each survey before an operation. */
   readonly onSurvey?: (judged: Judged) => void;
   /** Receives each operation that has passed its survey, with the control planes that have answered. */
@@ -89,12 +93,12 @@ export function createGate(options: GateOptions): Gate {
   let current: Admitted | undefined;
   const pass = async (run: RunContext, play: Play | undefined): Promise<Stop | undefined> => {
     if (play?.operation !== current?.operation) {
-      const next =
-        (current && (await verify(run, current, options))) ?? (play && (await admit(run, play, options.failedRepairs)));
+      const next = (current && (await verify(run, current, options))) ?? (play && (await admit(run, play, options)));
       if (next !== undefined && 'halted' in next) return next;
       current = next;
       run.plan = undefined;
       if (next !== undefined) {
+        options.onRest?.(undefined);
         options.onSurvey?.(next.before);
         options.onAdmit?.(next.operation, reachedControlPlanes(next.surveyed, next.before));
       }
@@ -136,7 +140,8 @@ const changesOf = ({ states }: RunContext): number =>
 const reachedControlPlanes = (hosts: readonly DescribedHost[], judged: Judged): readonly DescribedHost[] =>
   hosts.filter(({ node }) => node.is_control_plane && judged.hosts[node.name]?.unreachable === false);
 
-async function admit(run: RunContext, play: Play, failedRepairs: FailedRepairs): Promise<Admitted | Stop | undefined> {
+async function admit(run: RunContext, play: Play, options: GateOptions): Promise<Admitted | Stop | undefined> {
+  const { failedRepairs, known } = options;
   const { operation } = play;
   if (operation === undefined) return undefined;
   const { name } = operation;
@@ -161,7 +166,8 @@ async function admit(run: RunContext, play: Play, failedRepairs: FailedRepairs):
   if (busy.length > 0)
     return refusal(name, `kubeadm is still at work on ${someOf(busy)}. Find it with "pgrep -a kubeadm", and end it`);
   // A recovery replaces the API servers, so it need not wait for one that is starting.
-  const judged = await survey(surveyed, forks, covers(operation.repairs, 'api/unavailable') ? 1 : undefined);
+  const patience = covers(operation.repairs, 'api/unavailable') ? 1 : undefined;
+  const judged = known && operation.danger === 'read-only' ? known : await survey(surveyed, forks, patience);
   const disrupts = !['read-only', 'safe'].includes(operation.danger) || (joins !== undefined && joins !== 'workers');
   if (disrupts && run.locks !== undefined) {
     const taken = await lockCluster(
@@ -171,7 +177,7 @@ async function admit(run: RunContext, play: Play, failedRepairs: FailedRepairs):
     );
     if (!taken.ok) return refusal(name, [taken.error.message, taken.error.help ?? []].flat().join('. '));
     // The run that had the locks has changed the cluster since the survey.
-    if (taken.value === 'waited') return admit(run, play, failedRepairs);
+    if (taken.value === 'waited') return admit(run, play, options);
   }
   const findings = failedRepairs.mark(cluster, judged.findings);
   const request = { operation, hosts: run.options.limit };
@@ -314,6 +320,7 @@ async function verify(run: RunContext, admitted: Admitted, options: GateOptions)
     const isLate = clock.monotonic() >= deadline;
     if (findings.length === 0 && (isLate || !isReturning(before, after.findings))) {
       options.conclude?.(conclusionOf(admitted, after));
+      if (operation.removes === undefined) options.onRest?.(after);
       break;
     }
     const message = `${operation.name} has run all its steps, but the survey still finds ${summaryOf(findings)}`;

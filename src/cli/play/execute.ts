@@ -16,7 +16,7 @@ import { endingPlays } from '../runs/ending-plays.ts';
 import { ownName } from '../../engine/runs/process.ts';
 import type { System } from '../../system/system.ts';
 import { createFailedRepairs } from '../gate/failed-repairs.ts';
-import { type Conclusion, createGate } from '../gate/gate.ts';
+import { type Conclusion, createGate, type GateOptions } from '../gate/gate.ts';
 import { unexpected } from '../unexpected.ts';
 import { commonRunOptions } from './common-run-options.ts';
 import { nextCommand, optionsForOperation } from './next-command.ts';
@@ -42,6 +42,7 @@ export interface PlayExtras {
   readonly given?: string;
   /** Runs after a successful run, before its last line. It may return the command that this line advises. */
   readonly afterwards?: (input: Input) => Promise<string | undefined>;
+  readonly onRest?: GateOptions['onRest'];
   /** Passwords that the operator has given already. */
   readonly passwords?: Passwords;
   /** True if the first Ctrl-C also stops what runs on the hosts. */
@@ -113,6 +114,7 @@ export async function execute(
     paint: painter(false, { ...system.err, redact: redactor.text }),
     failedRepairs,
     onAdmit: recorder?.admit,
+    onRest: extras.onRest,
     explain: (lines) => remedies.push(...lines),
   });
   try {

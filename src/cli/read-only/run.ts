@@ -83,6 +83,8 @@ export interface ReadOnlyRunSetting {
   readonly limit?: ReadonlySet<string> | undefined;
   /** Passwords that the operator has given already. */
   readonly passwords?: Passwords | undefined;
+  /** A survey that has just been made. */
+  readonly survey?: Judged | undefined;
   readonly system: System;
 }
 
@@ -132,6 +134,7 @@ export async function readOnlyRun(
     };
   };
   const gate = createGate({
+    known: setting.survey,
     onSurvey: (judged) => {
       latest = judged;
     },
