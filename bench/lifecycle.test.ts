@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { expect, it, onTestFinished, vi } from 'vitest';
+import { afterAll, describe, expect, it, vi } from 'vitest';
 import { patchesDirectory } from '../src/cluster/kubeadm-config/files.ts';
 import { seriesOf } from '../src/cluster/model/versions.ts';
 import { measure } from '../test/clients/cluster.ts';
@@ -11,12 +11,12 @@ import { namesOf } from '../test/k8s/final-state.ts';
 import { expectNoLoss, leaderElection, linesOf } from '../test/k8s/losses.ts';
 import { labWith } from '../test/k8s/new-cluster.ts';
 import { containersOf, kubectl, nodesOf, podsOf } from '../test/k8s/objects.ts';
-import { changes, exits, io, labName, log } from '../test/k8s/operator.ts';
+import { exits, hasProject, io, labName, log } from '../test/k8s/operator.ts';
 import { standard, versions } from '../test/k8s/story.ts';
 import type { Cluster } from '../test/rig/cluster.ts';
 import type { Hosts } from '../test/rig/inventory-of.ts';
 import { labGone, noKubernetesReason } from '../test/rig/lab.ts';
-import { skipFor } from '../test/rig/selection.ts';
+import { selected, skipFor } from '../test/rig/selection.ts';
 
 const others = 'kube-apiserver kube-controller-manager kube-scheduler';
 
@@ -98,72 +98,126 @@ async function configurationOf(cluster: Cluster): Promise<readonly string[]> {
     .filter((line) => !line.includes('--initial-cluster'));
 }
 
-const { newHosts } = labWith([standard]);
+const { lab, newHosts } = labWith([standard]);
+const keeps = process.env['HLB_KEEP_LAB'] !== undefined;
 
-function report(line: string): void {
-  log(`=== ${line}`);
-  process.stdout.write(`${line}\n`);
-}
+type Timed = Partial<Measurement> & Pick<Measurement, 'seconds'>;
 
-const figuresOf = ({ seconds, reports }: Partial<Measurement> & Pick<Measurement, 'seconds'>): string =>
-  `${Math.round(seconds)} s${reports ? `, ${lostBy(reports)} of ${sentBy(reports)} requests lost` : ''}`;
+const figuresOf = ({ seconds, reports }: Timed): string =>
+  `${seconds.toFixed(seconds < 20 ? 1 : 0)} s${reports ? `, ${lostBy(reports)} of ${sentBy(reports)} requests lost` : ''}`;
 
-async function created(name: string, work: (cluster: Cluster) => Promise<unknown>) {
-  const cluster = await newHosts(standard, versions.older);
+async function timed(work: () => Promise<unknown>): Promise<Timed> {
   const began = Date.now();
-  await work(cluster);
-  await deployWorkload(cluster.lab, io);
-  const seconds = (Date.now() - began) / 1000;
-  report(`${name}: ${Math.round(seconds)} s`);
-  return { cluster, seconds };
+  await work();
+  return { seconds: (Date.now() - began) / 1000 };
 }
+
+/** The cluster that hlb has made last, as long as it has the older version. */
+let current: Cluster | undefined;
+
+/** Times a creation until a pod answers. */
+async function created(work: (cluster: Cluster) => Promise<unknown>): Promise<Timed & { cluster: Cluster }> {
+  const cluster = await newHosts(standard, versions.older);
+  return { cluster, ...(await timed(() => work(cluster).then(() => deployWorkload(cluster.lab, io)))) };
+}
+
+async function applied(): Promise<Timed & { cluster: Cluster }> {
+  const made = await created(() => exits(0, 'apply --verbose'));
+  current = made.cluster;
+  return made;
+}
+
+const running = async (): Promise<Cluster> =>
+  current ?? (keeps && hasProject() ? await lab(false) : (await applied()).cluster);
 
 /** The clients run only on the worker. Those of four nodes saturate two slow cores, which can double the time of hlb. */
-async function measured(name: string, { lab }: Cluster, work: () => Promise<unknown>): Promise<Measurement> {
-  const measurement = await measure(lab, { hosts: ['w1'] }, io, work);
-  report(`${name}: ${figuresOf(measurement)}`);
+async function measured(cluster: Cluster, work: () => Promise<unknown>): Promise<Measurement> {
+  const measurement = await measure(cluster.lab, { hosts: ['w1'] }, io, work);
   for (const line of linesOf(measurement)) log(line);
   return measurement;
 }
 
-it(
-  'hlb keeps pace with plain scripts, and its upgrade ends as that of kubeadm does',
-  skipFor(noKubernetesReason()),
-  async ({ task }) => {
-    onTestFinished(() => labGone(labName));
-    const { cluster, seconds } = await created('creation by hlb', () => changes('bootstrap.yml'));
-    const upgrade = await measured('upgrade by hlb', cluster, () => exits(0, `upgrade ${versions.newer} --verbose`));
-    const ofHlb = await configurationOf(cluster);
-    const scriptRestart = await measured('restart by the script', cluster, () => plainRestart(cluster, standard));
-    const restarted = await measured('restart by hlb', cluster, () => exits(0, 'restart --verbose'));
+async function medianOfFive(words: string): Promise<Timed> {
+  const all: number[] = [];
+  while (all.length < 5) all.push((await timed(() => exits(0, words))).seconds);
+  return { seconds: all.toSorted((one, other) => one - other)[2] ?? 0 };
+}
 
-    const driver = /cgroup_driver: (\w+)/.exec(readFileSync(cluster.lab.vars, 'utf8'))?.[1] ?? 'systemd';
-    const byHand = await created('creation by the script', (hosts) => create(hosts, kinds.named, standard, driver));
+interface Comparison {
+  readonly name: string;
+  readonly baseline: string;
+  /** It only catches a large regression: the scripts mostly wait, whereas hlb needs the cores that the hosts share. */
+  readonly limit: number;
+  readonly run: () => Promise<readonly [hlb: Timed, baseline: Timed]>;
+}
 
-    const second = await created('creation by hlb', () => changes('bootstrap.yml'));
-    const scriptUpgrade = await measured('upgrade by the script', second.cluster, () => plainUpgrade(second.cluster));
-    // kubeadm skips the add-ons while a mirror pod still shows the old image.
-    await second.cluster.ok(
-      'cp3',
-      `kubeadm upgrade node --skip-phases=preflight,control-plane --patches=${patchesDirectory}`,
-    );
-    expect.soft(ofHlb).toEqual(await configurationOf(second.cluster));
-
-    // These limits only catch a large regression: the scripts mostly wait, whereas the checks of hlb
-    // need the cores that the hosts share, so the ratios under clients grow on a slower machine.
-    const table = ['| what | hlb | script | ratio |', '| --- | --- | --- | --- |'];
-    for (const [what, own, baseline, limit] of [
-      ['upgrade', upgrade, scriptUpgrade, 1.2],
-      ['creation', { seconds }, byHand, 1.8],
-      ['restart', restarted, scriptRestart, 2.6],
-    ] as const) {
-      const ratio = own.seconds / baseline.seconds;
-      table.push(`| ${what} | ${figuresOf(own)} | ${figuresOf(baseline)} | ${ratio.toFixed(2)} x |`);
-      expect.soft(ratio, what).toBeLessThanOrEqual(limit);
-    }
-    task.meta.evidence = { table: table.join('\n') };
-
-    for (const one of [upgrade, restarted]) expectNoLoss(one, leaderElection);
-    expect(lostBy(scriptUpgrade.reports), 'the control').toBeGreaterThan(leaderElection.most);
+const comparisons: readonly Comparison[] = [
+  {
+    name: 'creation',
+    baseline: 'the script',
+    limit: 1.8,
+    run: async () => {
+      const script = await created((cluster) => {
+        const driver = /cgroup_driver: (\w+)/.exec(readFileSync(cluster.lab.vars, 'utf8'))?.[1] ?? 'systemd';
+        return create(cluster, kinds.named, standard, driver);
+      });
+      return [await applied(), script];
+    },
   },
-);
+  {
+    name: 'plan',
+    baseline: '`hlb status --balancers-only`',
+    limit: 10,
+    run: async () => {
+      await running();
+      return [await medianOfFive('plan --exit-code'), await medianOfFive('status --balancers-only')];
+    },
+  },
+  {
+    name: 'restart',
+    baseline: 'the script',
+    limit: 2.6,
+    run: async () => {
+      const cluster = await running();
+      const script = await measured(cluster, () => plainRestart(cluster, standard));
+      const own = await measured(cluster, () => exits(0, 'restart --verbose'));
+      expectNoLoss(own, leaderElection);
+      return [own, script];
+    },
+  },
+  {
+    name: 'upgrade',
+    baseline: 'the documented procedure',
+    limit: 1.2,
+    run: async () => {
+      const own = await measured(await running(), () => exits(0, `upgrade ${versions.newer} --verbose`));
+      const ofHlb = await configurationOf(await running());
+      const { cluster } = await applied();
+      const script = await measured(cluster, () => plainUpgrade(cluster));
+      // kubeadm skips the add-ons while a mirror pod still shows the old image.
+      await cluster.ok(
+        'cp3',
+        `kubeadm upgrade node --skip-phases=preflight,control-plane --patches=${patchesDirectory}`,
+      );
+      expect.soft(ofHlb).toEqual(await configurationOf(cluster));
+      expectNoLoss(own, leaderElection);
+      expect.soft(lostBy(script.reports), 'the control').toBeGreaterThan(leaderElection.most);
+      return [own, script];
+    },
+  },
+];
+
+describe('hlb keeps pace with its baseline', skipFor(noKubernetesReason()), () => {
+  afterAll(() => (keeps ? undefined : labGone(labName)));
+
+  for (const { name, baseline, limit, run } of selected(comparisons, (one) => one.name)) {
+    it(name, { meta: { part: name } }, async ({ task }) => {
+      const [own, other] = await run();
+      const ratio = own.seconds / other.seconds;
+      const row = `| ${figuresOf(own)} | ${figuresOf(other)} | ${ratio.toFixed(2)} x |`;
+      log(`=== ${name} ${row}`);
+      task.meta.evidence = { table: `| hlb | ${baseline} | ratio |\n| --- | --- | --- |\n${row}` };
+      expect(ratio).toBeLessThanOrEqual(limit);
+    });
+  }
+});
