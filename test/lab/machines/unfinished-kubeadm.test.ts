@@ -67,21 +67,16 @@ describe('A cluster whose kubeadm fails at one phase after another', skipFor(rea
     expect(refused.text).toContain('has not finished: run "hlb play bootstrap.yml"');
   });
 
-  // The workers of a new cluster join before its other control planes.
-  it('completes that init with the data that etcd has, and shows the unfinished join of a worker', async () => {
+  // The nodes of a new cluster join together.
+  it('completes that init with the data that etcd has, and shows the unfinished joins of a worker and a learner', async () => {
     expect(await kubectl('create namespace in-use')).toContain('created');
     await cut('w1', 'Waiting for the kubelet to perform the TLS Bootstrap');
+    await cut('cp2', 'Creating static Pod manifest for "etcd"');
     await failedBootstrap();
     expect(await kubectl('get namespace in-use -o name')).toBe('namespace/in-use');
     const { stdout } = await hlb('status');
     expect(stdout).toContain('w1: "kubeadm join" has not finished; add-worker.yml completes it');
     expect(stdout).not.toContain('cp1: "kubeadm');
-  });
-
-  it('shows a join that left a learner', async () => {
-    await cut('cp2', 'Creating static Pod manifest for "etcd"');
-    await failedBootstrap();
-    const { stdout } = await hlb('status');
     expect(stdout).toContain('(learner)');
     expect(stdout).toContain('cp2: "kubeadm join" has not finished; add-control-plane.yml completes it');
   });
