@@ -80,6 +80,7 @@ const addControlPlane: Story = {
       Promise.all(withoutFirst.control.map((host) => containersOf(cluster, host, ['etcd', 'kube-apiserver'])));
     const before = await running();
     await listHosts(cluster.lab, standard);
+    await succeeds('add-control-plane.yml', '--check', '--allow', 'node/removed=cp1');
     const revoked = '/etc/kubernetes/hlb/revoked-groups';
     for (const host of withoutFirst.control) await cluster.ok(host, `echo hlb:view:earlier:0 >>${revoked}`);
     await measured(() => changes('add-control-plane.yml', '--allow', 'node/removed=cp1'));
