@@ -2,14 +2,13 @@
 - name: Wait until the images are pulled
   when: join_pull.ansible_job_id is defined
   block:
+    # async_status would print a line for each look.
     - name: Wait for the images of the control plane
-      async_status:
-        jid: "{{ join_pull.ansible_job_id }}"
-      register: join_pulled
-      until: join_pulled is finished
-      retries: 4000
-      delay: 0.5
-      failed_when: false
+      wait_for:
+        path: "{{ join_pull.results_file }}"
+        search_regex: '"finished":false'
+        state: absent
+        timeout: 1860
 
     - name: Remove the result of the job
       async_status:
