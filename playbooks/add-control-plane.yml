@@ -97,8 +97,10 @@
       import_role:
         name: node_settings
 
+# Check mode cannot predict the balancers after a join, so their guard would refuse.
 - name: Add the new API servers to every balancer
   import_playbook: update-backends.yml
+  when: not ansible_check_mode or 'joining' not in groups
 
 - name: Schedule the backups of the new control planes
   hosts: control_plane
