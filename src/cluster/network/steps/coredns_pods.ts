@@ -2,7 +2,7 @@ import { z } from 'zod';
 import type { Plan } from '../../../modules/contract/define.ts';
 import { adminKubeconfig } from '../../../modules/contract/kubernetes.ts';
 import { choice, required } from '../../../modules/contract/params.ts';
-import { plan } from '../../../modules/contract/plan.ts';
+import { plan, refuse } from '../../../modules/contract/plan.ts';
 import { defineStep } from '../../model/step.ts';
 import { kubectlList, kubectlQuery, kubectlRun } from '../../objects/kubectl.ts';
 
@@ -60,7 +60,8 @@ export default defineStep({
   observe: () => [podsQuery],
   plan: ({ state }, seen) => {
     const pods = kubectlList(seen(podsQuery), PodList);
-    if (!pods.ok) return plan([], { warnings: [`kubectl did not list the pods of CoreDNS: ${pods.error}`] });
+    if (!pods.ok)
+      return refuse(`kubectl did not list the pods of CoreDNS: ${pods.error}`, { help: 'See "hlb status"' });
     return state === 'spread' ? spreading(pods.value.items) : settling(pods.value.items);
   },
   disrupts: () => ['nothing'],
