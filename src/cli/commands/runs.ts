@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
+import { advised } from '../../cluster/model/advised.ts';
 import { didYouMean } from '../../core/suggest.ts';
-import { quote } from '../../host/quote.ts';
 import { addLimitOption } from '../play/add-options.ts';
 import type { LockBreakOptions, LockOptions } from '../runs/lock.ts';
 import type { RunsOptions } from '../runs/read-history.ts';
@@ -21,7 +21,7 @@ export function addRuns(program: Command, system: System, end: End): void {
     const [word] = list.args;
     if (word !== undefined) {
       const names = runs.commands.map((command) => command.name());
-      const help = didYouMean(word, names) ?? `To see one run: hlb runs show ${quote(word)}`;
+      const help = didYouMean(word, names) ?? advised`To see one run: hlb runs show ${word}`;
       runs.error(`error: expected one of the commands ${names.join(', ')}, found "${word}". ${help}`);
     }
     end(await (await import('../runs/show-runs.ts')).listRuns(options, system));
