@@ -64,6 +64,11 @@ describe('a verb', () => {
     expect(await (await project()).hlb(words)).toMatchObject({ code: 5, stderr: expect.stringContaining(text) });
   });
 
+  it('offers to start without a worker, but not without a control plane that etcd needs', async () => {
+    const { stdout, stderr } = await (await project()).hlb(['start', '--dry-run']);
+    expect((stdout + stderr).match(/host\/unreachable=\w+/g)).toEqual(['host/unreachable=w1']);
+  });
+
   it.each(['play bootstrap.yml', 'drain w1', 'plan'])('"hlb %s" says once how to get a project', async (words) => {
     const { code, stderr } = await (await setupHlb()).hlb(words.split(' '));
     expect([code, stderr.match(/^(error|warning)/gm)]).toEqual([5, ['error']]);
