@@ -14,7 +14,10 @@ type Cluster = Pick<ClusterModel, 'cluster_name' | 'inventory_dir'>;
 
 /** Remembers on the controller which remedies have run without effect, so that they are not advised again. */
 export interface FailedRepairs {
-  /** Notes the findings that the next operation is to repair. `hasChanged` reports whether it has touched a host so far. */
+  /**
+   * Notes the findings that the next operation is to repair. Their earlier failures no longer count, so an attempt that is
+   * interrupted stays advised. `hasChanged` reports whether it has touched a host so far.
+   */
   readonly begin: (cluster: Cluster, findings: readonly Finding[], hasChanged: () => boolean) => void;
   /** Records that this operation has failed. One that has stopped before its first change has tried nothing, and stays advised. */
   readonly fail: (when: 'midway' | 'at the end') => void;
@@ -47,17 +50,27 @@ export function createFailedRepairs(system: Pick<System, 'env' | 'home' | 'clock
       writeFileSync(pathOf(cluster), JSON.stringify(Object.fromEntries(entries)));
     });
   let running:
-    | { readonly cluster: Cluster; readonly keys: readonly string[]; readonly hasChanged: () => boolean }
+    | {
+        readonly cluster: Cluster;
+        readonly keys: readonly string[];
+        readonly earlier: ReturnType<typeof read>;
+        readonly hasChanged: () => boolean;
+      }
     | undefined;
   return {
     begin: (cluster, findings, hasChanged) => {
-      running = { cluster, keys: findings.filter(({ kind }) => kind === 'broken').map(keyOf), hasChanged };
+      const keys = findings.filter(({ kind }) => kind === 'broken').map(keyOf);
+      const known = read(cluster);
+      const earlier = known.filter(([key]) => keys.includes(key));
+      const others = known.filter((one) => !earlier.includes(one));
+      if (earlier.length > 0) write(cluster, others);
+      running = { cluster, keys, earlier, hasChanged };
     },
     fail: (when) => {
-      const { cluster, keys = [], hasChanged } = running ?? {};
+      const { cluster, keys = [], earlier = [], hasChanged } = running ?? {};
       running = undefined;
-      if (when === 'midway' && hasChanged?.() !== true) return;
-      const added = keys.map((key) => [key, system.clock.now()] as const);
+      const hasTried = when === 'at the end' || hasChanged?.() === true;
+      const added = hasTried ? keys.map((key) => [key, system.clock.now()] as const) : earlier;
       if (cluster !== undefined && added.length > 0) write(cluster, [...read(cluster), ...added]);
     },
     mark: (cluster, findings) => {
