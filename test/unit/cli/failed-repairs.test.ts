@@ -49,3 +49,17 @@ it.each([
   run.fail(when);
   expect(advice(cluster, fault)).toEqual([expect.stringMatching(expected)]);
 });
+
+it('A remedy that has failed is advised after its next attempt was interrupted, but not after one that has tried nothing', () => {
+  const { repairs, advice } = controller();
+  const attempt = (hasChanged: boolean) => {
+    const run = repairs();
+    run.begin(cluster, [fault], () => hasChanged);
+    return run;
+  };
+  attempt(true).fail('midway');
+  attempt(false).fail('midway');
+  expect(advice(cluster, fault)).toEqual([expect.stringMatching(/has not repaired this/)]);
+  attempt(true);
+  expect(advice(cluster, fault)).toEqual(['hlb play repair-nodes.yml']);
+});
