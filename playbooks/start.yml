@@ -23,9 +23,9 @@
   any_errors_fatal: true
   vars:
     is_shut_down: &is_shut_down "{{ ansible_play_hosts_all | map('extract', hostvars, ['inspected', 'is_open']) is any }}"
-    # Of one or two control planes, etcd needs each.
+    # etcd needs most control planes. Each check says which of them have passed it.
     without_it: >-
-      {{ '' if hlb_node.is_control_plane and groups.control_plane | length < 3
+      {{ '' if hlb_node.is_control_plane and passed | length * 2 <= groups.control_plane | length
       else '. To go on without it, add "--allow host/unreachable=' ~ inventory_hostname ~ '"' }}
   tasks:
     - name: Wait until the machine answers
@@ -42,6 +42,8 @@
         fail_msg: >-
           It does not answer, and nothing has been started. Switch it on, and run this command again{{ without_it }}
         quiet: true
+      vars:
+        passed: "{{ groups.control_plane | map('extract', hostvars, ['returned', 'elapsed']) | select('defined') | list }}"
 
     - name: Look for the record of a shutdown
       node_shutdown: {state: inspected}
@@ -66,6 +68,8 @@
           Its kubelet is not healthy, and the control plane has not been started.
           "hlb plan" and "journalctl -u kubelet" show why{{ without_it }}
         quiet: true
+      vars:
+        passed: "{{ groups.control_plane | map('extract', hostvars, 'kubelet') | select('defined') | select('success') | list }}"
 
     - name: List the pods that run
       node_shutdown: {state: listed}

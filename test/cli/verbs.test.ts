@@ -69,6 +69,13 @@ describe('a verb', () => {
     expect((stdout + stderr).match(/host\/unreachable=\w+/g)).toEqual(['host/unreachable=w1']);
   });
 
+  it('does not offer to start without each of several control planes, if etcd needs one of them', async () => {
+    const { hlb, write } = await project();
+    await write('more.yml', 'control_plane: {hosts: {cp3: {node_address: 192.0.2.13}}}\n');
+    const { stdout, stderr } = await hlb(['start', '--dry-run', '-i', 'inventory.yml', '-i', 'more.yml']);
+    expect((stdout + stderr).match(/host\/unreachable=\w+/g)).toEqual(['host/unreachable=w1']);
+  });
+
   it.each(['play bootstrap.yml', 'drain w1', 'plan'])('"hlb %s" says once how to get a project', async (words) => {
     const { code, stderr } = await (await setupHlb()).hlb(words.split(' '));
     expect([code, stderr.match(/^(error|warning)/gm)]).toEqual([5, ['error']]);

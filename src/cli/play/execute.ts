@@ -147,7 +147,7 @@ export async function execute(
       gate,
       recorder?.end,
     );
-    if (exitCode === exitCodes.failed) failedRepairs.fail('midway');
+    if (exitCode === exitCodes.failed || exitCode === exitCodes.refused) failedRepairs.fail('midway');
     hasSucceeded = exitCode === exitCodes.ok && options.check !== true;
     unwritten = writeReports(files);
     return exitCode === exitCodes.ok && unwritten.length > 0 ? exitCodes.failed : exitCode;
