@@ -81,7 +81,7 @@ export const subjects: Readonly<Record<string, string>> = {
 
   'src/cluster/addons/': 'addons addon-safety machines/plugin-operator',
   'src/cluster/adoption/': 'adopt kinds kinds-upgraded seed keys',
-  'src/cluster/backup/': 'stories:etcd-snapshot stories:verify-backup stories:etcd-restore restore',
+  'src/cluster/backup/': 'stories:etcd-snapshot stories:verify-backup stories:etcd-restore restore first-release',
   'src/cluster/backup/modules/etcd_snapshot.ts': 'stories:etcd-snapshot',
   'src/cluster/backup/restore.ts': 'stories:restore-cluster defaults',
   'src/cluster/backup/schedule.ts': 'stories:schedule-backups',
@@ -137,7 +137,7 @@ export const subjects: Readonly<Record<string, string>> = {
   'src/cluster/operations/planners/shutdown.ts': 'stories:shutdown',
   'src/cluster/operations/planners/upgrade.ts': 'stories:upgrade stories:reversible-upgrade upgrades machines/upgrade',
   'src/cluster/releases/': 'stories:upgrade newest',
-  'src/cluster/rules/': 'stories:due health worst-day search',
+  'src/cluster/rules/': 'stories:due health worst-day search first-release',
   'src/cluster/rules/modules/due.ts': 'stories:due',
   'src/cluster/shutdown/': 'stories:shutdown stories:start',
   'src/cluster/survey/': 'stories:due health worst-day search lying-worker',

@@ -80,6 +80,7 @@ export const suites: readonly Suite[] = [
   // It needs programs that no package source has.
   suite('release', 'newest', 'k8s/newest'),
   suite('release', 'creation', 'k8s/creation'),
+  suite('release', 'first-release', 'k8s/first-release'),
   suite('release', 'seed', 'k8s/seed'),
   suite('release', 'kinds-upgraded', 'k8s/kinds-upgraded'),
   suite('release', 'kills', 'lab/killed'),
