@@ -91,6 +91,9 @@ export const expiredCertificates: Rule = ({ cluster, node, state: { api_ready: i
 /** How an API server ends while its etcd is away. */
 const lacksEtcd = /context deadline exceeded|connection refused|error creating leases/i;
 
+/** A disk that is still full has a finding that comes first. So it has room again, and a restart ends kubelet's back-off. */
+const lackedSpace = /no space left on device/i;
+
 /** kubelet starts a component again whenever it exits, so a restart helps only one that hangs, waits or was stopped. */
 export const apiServerDown: Rule = ({ cluster, node, state }) => {
   if (!node.is_control_plane || state.api_ready) return undefined;
@@ -98,7 +101,8 @@ export const apiServerDown: Rule = ({ cluster, node, state }) => {
   const down = 'its API server is not ready';
   const crashed = ['etcd', 'kube-apiserver'].find((name) => crashes[name] !== undefined);
   const crash = crashes[crashed ?? ''] ?? '';
-  if (crashed === 'etcd' || (crashed !== undefined && !lacksEtcd.test(crash)))
+  const mayPass = lackedSpace.test(crash) || (crashed !== 'etcd' && lacksEtcd.test(crash));
+  if (crashed !== undefined && !mayPass)
     return {
       kind: 'broken',
       reason: `${down}: ${crashed} has ended with: ${crash}. A restart would end in the same way, and hlb has no repair for this cause`,

@@ -61,6 +61,7 @@ describe('a host with a fault and all that follows from it', () => {
     [{ crashes: { etcd: 'bind: address already in use' } }, '-: .*etcd has ended with: bind.*hlb has no repair'],
     [{ crashes: { 'kube-apiserver': 'open audit.yaml: no such file' } }, '-: .*audit.yaml.*hlb has no repair'],
     [{ crashes: { 'kube-apiserver': 'context deadline exceeded' } }, 'restart-control-plane.yml: .*deadline'],
+    [{ crashes: { etcd: 'write db: no space left on device' } }, 'restart-control-plane.yml: .*no space left'],
     [{ etcd_problem: 'Connection refused' }, 'restart-control-plane.yml: .*its etcd does not serve: Connection'],
     [{ etcd_problem: '{"health":"false","reason":"ALARM CORRUPT"}' }, '-: etcd has the alarm CORRUPT'],
   ])('says why its API server is down: %o', async (health, text) => {
