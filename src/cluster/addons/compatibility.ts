@@ -37,10 +37,20 @@ export function readAddonFacts(ask: Ask): AddonFacts {
   return { deadConversions: withoutBackends(ask, served), releases: all() };
 }
 
-/** Helm's ranges also take a comma for "and". One that the library cannot read, such as `!=1.30.0`, excludes nothing. */
+const unequal = /!=\s*([^\s,]+)/g;
+
+/** Helm's ranges also have `!=`, and a comma for "and". One that the library cannot read excludes nothing. */
 function excludes(kubeVersion: string, version: string): boolean {
-  const range = validRange(kubeVersion.replaceAll(',', ' '), { loose: true });
-  return range !== null && !satisfies(version, range, { includePrerelease: true });
+  const isIn = (text: string): boolean | undefined => {
+    const range = validRange(text.replaceAll(',', ' '), { loose: true });
+    return range === null ? undefined : satisfies(version, range, { includePrerelease: true });
+  };
+  return kubeVersion
+    .split('||')
+    .every(
+      (one) =>
+        isIn(one.replaceAll(unequal, '')) === false || [...one.matchAll(unequal)].some(([, not = '']) => isIn(not)),
+    );
 }
 
 function removedApisIn(manifest: string, from: string, to: string): readonly string[] {

@@ -1,4 +1,4 @@
-import type { z } from 'zod';
+import { z } from 'zod';
 import { didYouMean } from '../../../core/suggest.ts';
 import { isJsonObject, type Json, type JsonObject } from '../../../core/value.ts';
 import type { SettingPath, SettingProblem } from './problem.ts';
@@ -21,10 +21,12 @@ const typeNames: Readonly<Record<string, string>> = {
   record: 'a mapping',
 };
 
-/** Names what a type without its own description expects. */
+/** Names what a type without its own description expects. For an unknown key, these are the fields of the mapping. */
 function expectation(issue: z.core.$ZodRawIssue): string | undefined {
   if (issue.code === 'invalid_type') return typeNames[issue.expected];
   if (issue.code === 'invalid_value') return `one of ${issue.values.map((one) => JSON.stringify(one)).join(', ')}`;
+  if (issue.code === 'unrecognized_keys' && issue.inst instanceof z.ZodObject)
+    return Object.keys(issue.inst.shape).join(' ');
   return undefined;
 }
 
@@ -37,7 +39,7 @@ function problemsOf(issue: z.core.$ZodIssue, given: JsonObject): readonly Settin
       code,
       path: [...path, key],
       message: `"${path.join('.')}" has no field "${key}"`,
-      help,
+      help: didYouMean(key, issue.message.split(' ')) ?? help,
     }));
   const near =
     issue.code === 'invalid_value' && typeof issue.input === 'string'

@@ -68,13 +68,20 @@ describe('an upgrade', () => {
     const releases = [
       release('open', '>=1.22.0-0', 'apiVersion: storage.k8s.io/v1\n'),
       release('bounded', '>= 1.30.0-0, < 1.35.0-0'),
+      release('skipping', '>=1.30.0-0, != 1.35.x'),
+      release('either', '!=1.35.x || >=1.35.0, !=1.30.0'),
       release('alpha', '', 'kind: A\napiVersion: storage.k8s.io/v1alpha1\n'),
     ];
     const deadConversions = [{ definition: 'gadgets.example.org', namespace: 'a', name: 'convert' }];
     const read = { addons: () => answered({ ok: true, value: { releases, deadConversions } }) };
     const { findings } = await upgraded({ read });
     expect(findings.filter(({ kind }) => kind === 'refused').map(({ reason }) => reason)).toEqual(
-      saying('a/bounded', 'a/alpha (alpha 1.0.0) uses storage.k8s.io/v1alpha1, which v1.35 removes', 'a/convert'),
+      saying(
+        'a/bounded',
+        'a/skipping',
+        'a/alpha (alpha 1.0.0) uses storage.k8s.io/v1alpha1, which v1.35 removes',
+        'a/convert',
+      ),
     );
     expect(refusalsOf(await upgraded({ read, running: wanted }))).toEqual([]);
   });

@@ -73,7 +73,8 @@ describe('hlb check refuses', () => {
     ['lb_placement: servce', 'found "servce". Did you mean "service"?'],
     ['kubelet_config: [a]', 'Expected a mapping in "kubelet_config", found ["a"]'],
     ['node_taints: [{key: a}]', '1:15 error cluster/bad-value: Expected one of "NoSchedule"'],
-    ['lb_servers: [{name: a, address: b, prot: 3}]', 'has no field "prot"'],
+    ['lb_servers: [{name: a, address: b, prot: 3}]', 'has no field "prot". Did you mean "port"?'],
+    ['addons: {a: {manifest: a.yml, namespce: a}}', 'has no field "namespce". Did you mean "namespace"?'],
     ['kubelet_flags: {--v: 2}', 'found "--v". Write it without dashes, and its value after a colon: "v: VALUE"'],
     ['kubelet_flags: {v: {a: 1}}', 'Expected a text in "kubelet_flags", found {"a":1}'],
     [
