@@ -16,8 +16,15 @@ const accidental = [
 
 const hostName = String.raw`(?:cp|w|lb)\d+`;
 
+/**
+ * Parts of a change that depend on the earlier stories. An undone upgrade leaves the newer cri-tools, and a control plane that
+ * has joined lacks super-admin.conf, whose name the journal cuts off.
+ */
+const inherited = / cri-tools=\S+|, super-admin\.(conf| \.\.\.)/g;
+
 function normalized(change: string): string {
   return change
+    .replaceAll(inherited, '')
     .replaceAll(/\b[\d,]+ bytes(, )?/g, '')
     .replaceAll(' ()', '')
     .replaceAll(/\(\d+ steps?, undone as a whole if one fails\)/g, '(transaction)')
