@@ -105,7 +105,7 @@ export const apiServerDown: Rule = ({ cluster, node, state }) => {
   if (crashed !== undefined && !mayPass)
     return {
       kind: 'broken',
-      reason: `${down}: ${crashed} has ended with: ${crash}. A restart would end in the same way, and hlb has no repair for this cause`,
+      reason: `${down}: ${crashed} has ended with: ${crash}. hlb has no repair for this cause. Once you have removed it, kubelet starts ${crashed} again within five minutes`,
     };
   const problem = crashed === undefined ? state.problem : `${crashed} has ended with: ${crash}`;
   const hasNoContainer = state.components.answered && state.components.value.some((one) => one.started_at === null);

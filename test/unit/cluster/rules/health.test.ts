@@ -58,7 +58,10 @@ describe('a host with a fault and all that follows from it', () => {
     [{ crashes: { etcd: 'discovery failed: walpb: crc mismatch' } }, 'remove-control-plane.yml: the data of its etcd'],
     [{ crashes: { etcd: 'cannot fetch cluster info from peer urls' } }, 'remove-control-plane.yml: the data of its'],
     [{ crashes: { etcd: 'failed to open WAL: permission denied' } }, '-: .*permission denied.*hlb has no repair'],
-    [{ crashes: { etcd: 'bind: address already in use' } }, '-: .*etcd has ended with: bind.*hlb has no repair'],
+    [
+      { crashes: { etcd: 'bind: address already in use' } },
+      '-: .*etcd has ended with: bind.*no repair.*kubelet starts etcd again',
+    ],
     [{ crashes: { 'kube-apiserver': 'open audit.yaml: no such file' } }, '-: .*audit.yaml.*hlb has no repair'],
     [{ crashes: { 'kube-apiserver': 'context deadline exceeded' } }, 'restart-control-plane.yml: .*deadline'],
     [{ crashes: { etcd: 'write db: no space left on device' } }, 'restart-control-plane.yml: .*no space left'],
