@@ -30,7 +30,7 @@ export const shutdown: Planner = (situation) => {
     ...emptyPlan,
     findings: [
       ...onCluster(continues || survey.has_api ? [] : [noApi]),
-      ...silent.flatMap((node) => unreachable(situation, node)),
+      ...silent.flatMap((node) => unreachable(situation, node, continues)),
       ...(!survey.has_api || backup.obstacle === '' ? [] : onCluster([obstacle('backup/impossible', backup.obstacle)])),
       ...(continues ? [] : machineFindings(situation, 'maintenance')),
       ...parts.flatMap((part) => part.findings),
@@ -58,8 +58,14 @@ interface Part {
   readonly report: readonly string[];
 }
 
-function unreachable({ survey }: Situation, { name }: NodeModel): readonly Finding[] {
-  const advice = `Bring it back. If it is switched off, skip it with "--allow host/unreachable=${name}"`;
+/** Without an API, etcd may need a lost control plane, so skipping that one does not help. */
+function unreachable(
+  { survey }: Situation,
+  { name, is_control_plane }: NodeModel,
+  continues: boolean,
+): readonly Finding[] {
+  const mayBeSkipped = survey.has_api || continues || !is_control_plane;
+  const advice = `Bring it back${mayBeSkipped ? `. If it is switched off, skip it with "--allow host/unreachable=${name}"` : ''}`;
   return onHost(name, [obstacle('host/unreachable', `it cannot be reached: ${survey.hosts[name]?.msg}`, advice)]);
 }
 

@@ -46,6 +46,13 @@ describe('a shutdown', () => {
     expect(refusalsOf(plan)).toEqual(['w1 host/unreachable', 'backup/impossible', 'cp1 host/unreadable']);
   });
 
+  it('offers to skip a lost control plane only while the API works without it', async () => {
+    const skip = /--allow host\/unreachable=cp3/;
+    expect(textsOf(await planned('shutdown', { states: { cp3: 'unreachable' } })).join('\n')).toMatch(skip);
+    const states = { cp1: { api_ready: false }, cp2: 'unreachable', cp3: 'unreachable' };
+    expect(textsOf(await planned('shutdown', { states })).join('\n')).not.toMatch(skip);
+  });
+
   it('takes a silent node for powered off only if etcd has stopped on every control plane', async () => {
     const late = await planned('shutdown', {
       states: { cp1: stopped, cp2: stopped, cp3: 'unreachable', w1: 'unreachable' },
