@@ -1,5 +1,6 @@
 import { createPublicKey, type KeyObject, X509Certificate } from 'node:crypto';
 import { z } from 'zod';
+import { createCache } from '../../core/memo.ts';
 import { tried } from '../../core/result.ts';
 import { clusterCa } from '../model/certificate.ts';
 import { hashOf } from '../../host/content.ts';
@@ -46,12 +47,15 @@ export const stemOf = (path: string): string => path.slice(pki.length + 1).repla
 
 const blocksIn = (pem: string): readonly string[] => pem.match(/-----BEGIN [^]*?-----END [A-Z ]+-----/g) ?? [];
 
+/** OpenSSL takes about a millisecond for a block, and each check of each node reads the CA. */
+const [certificates, keys] = [createCache<X509Certificate[]>(256), createCache<KeyObject[]>(256)];
+
 const certificatesIn = (pem = ''): readonly X509Certificate[] =>
-  blocksIn(pem).flatMap((block) => tried(() => new X509Certificate(block)) ?? []);
+  certificates(pem, () => blocksIn(pem).flatMap((block) => tried(() => new X509Certificate(block)) ?? []));
 
 /** A certificate counts as its public key. */
 const keysIn = (pem = ''): readonly KeyObject[] =>
-  blocksIn(pem).flatMap((block) => tried(() => createPublicKey(block)) ?? []);
+  keys(pem, () => blocksIn(pem).flatMap((block) => tried(() => createPublicKey(block)) ?? []));
 
 const isSigned = (chain: readonly X509Certificate[], authorities: readonly X509Certificate[]): boolean =>
   chain.some((one) => authorities.some((ca) => one.raw.equals(ca.raw) || one.verify(ca.publicKey)));

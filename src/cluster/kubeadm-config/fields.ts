@@ -1,5 +1,6 @@
 import { type Document, parseAllDocuments, parseDocument } from 'yaml';
 import { z } from 'zod';
+import { jsonOf } from '../../core/json-of.ts';
 import { createCache } from '../../core/memo.ts';
 import { tried } from '../../core/result.ts';
 import { isJsonObject, type Json, type JsonObject } from '../../core/value.ts';
@@ -15,7 +16,8 @@ export type Entry = readonly [path: Path, value: Json];
 export const fieldsOf = (entries: readonly Entry[]): Fields =>
   new Map(entries.map(([path, value]) => [JSON.stringify(path), sorted(value)]));
 
-export const pathOf = (field: string): Path => z.array(z.string()).parse(JSON.parse(field));
+const Path = z.array(z.string());
+export const pathOf = (field: string): Path => Path.parse(JSON.parse(field));
 
 function sorted(value: Json): Json {
   if (Array.isArray(value)) return value.map(sorted);
@@ -28,8 +30,9 @@ function sorted(value: Json): Json {
 export const valueIn = <T>(document: Document, schema: z.ZodType<T>): T | undefined =>
   document.errors.length > 0 ? undefined : schema.safeParse(tried(() => document.toJS())).data;
 
-/** Many rules read the same manifests, and a module reads them again in each of its rounds. */
+/** Many rules read the same files, most nodes have the same ones, and a module reads them again in each of its rounds. */
 const documents = createCache<Document>(256);
+const kubeletDocuments = createCache<readonly Document[]>(256);
 
 /** Parses one YAML document; undefined if it does not have that shape. */
 export function documentIn<T>(text: string, schema: z.ZodType<T>): T | undefined {
@@ -39,7 +42,7 @@ export function documentIn<T>(text: string, schema: z.ZodType<T>): T | undefined
 
 /** kubelet reads the first document, and the last value of a repeated key: DecodeKubeletConfiguration decodes leniently. */
 export function kubeletConfigIn<T>(text: string, schema: z.ZodType<T>): T | undefined {
-  const [first] = parseAllDocuments(text, { logLevel: 'silent', uniqueKeys: false });
+  const [first] = kubeletDocuments(text, () => parseAllDocuments(text, { logLevel: 'silent', uniqueKeys: false }));
   return first && valueIn(first, schema);
 }
 
@@ -59,7 +62,7 @@ const Named = z.array(z.object({ name: z.string() }).catchall(z.json())).min(1);
 export function leaves(value: Json, path: Path = ['field']): readonly Entry[] {
   if (value === null || value === '' || value === '0s' || (Array.isArray(value) && value.length === 0)) return [];
   if (isJsonObject(value)) return Object.entries(value).flatMap(([key, inner]) => leaves(inner, [...path, key]));
-  const items = Named.safeParse(value).data;
+  const items = Array.isArray(value) ? Named.safeParse(value).data : undefined;
   if (items !== undefined && new Set(items.map(({ name }) => name)).size === items.length)
     return items.flatMap(({ name, ...rest }): readonly Entry[] => {
       const own = leaves(rest, [...path, `[${name}]`]);
@@ -185,8 +188,10 @@ export function documentOf(entries: readonly Entry[]): Json {
 export const recordText = (fields: Fields): string =>
   `${JSON.stringify([...fields].toSorted(([one], [other]) => (one < other ? -1 : 1)).map(([field, value]) => [pathOf(field), value]))}\n`;
 
+const RecordEntries = z.array(z.tuple([Path, z.json()]));
+
 /** Reads a record; undefined if there is none, or if it is damaged. */
 export function recordIn(text: string | undefined): Fields | undefined {
-  const entries = documentIn(text ?? '', z.array(z.tuple([z.array(z.string()), z.json()])));
+  const entries = RecordEntries.safeParse(jsonOf(text ?? '')).data;
   return entries === undefined ? undefined : fieldsOf(entries);
 }

@@ -52,10 +52,10 @@ const listedIn = (flags: readonly Flag[], flag: string): readonly Pair[] =>
       return [name.replace(/^kube:/, ''), value];
     });
 
+const WithGates = z.object({ featureGates: z.looseObject({}) });
+
 const gatesIn = (config: unknown): readonly Pair[] =>
-  Object.entries(z.object({ featureGates: z.looseObject({}) }).safeParse(config).data?.featureGates ?? {}).map(
-    ([name, value]) => [name, String(value)],
-  );
+  Object.entries(WithGates.safeParse(config).data?.featureGates ?? {}).map(([name, value]) => [name, String(value)]);
 
 /** Returns the feature gates of each place, with the version that decides which are locked. */
 function gatesOf(settings: Settings, minor: number) {
