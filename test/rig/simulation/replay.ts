@@ -63,6 +63,8 @@ export function replaying({ recording, recordedAddress, workers }: Simulation, r
     if (/\bget'? '?nodes\b/.test(script) && worker === '') return withAllNodes(recorded);
     // The certificate of kubelet would give all workers the name of the recorded one.
     if (script.includes('echo name=') && worker !== '') return `name=${worker}\n`;
+    // An old lease would mean that the scheduler has no leader.
+    if (script.includes("'leases'")) return recorded.replaceAll(/(?<="renewTime": ")[^"]+/g, new Date().toISOString());
     const now = String(Math.floor(Date.now() / 1000));
     const timed = script.includes("'+%s'") ? recorded.replace(/^\d{10}$/m, now) : recorded;
     return worker === '' ? timed : as(worker, timed);
