@@ -142,8 +142,10 @@ async function main(): Promise<number> {
     }
     const began = Date.now();
     let evidence: Evidence = {};
+    let hasTests = false;
     const ofSuite = await run(names, { tier, only, done: partsOf(name, done) }, (test) => {
       const [{ part, evidence: own }, { state }] = [test.meta(), test.result()];
+      hasTests = true;
       const time = Math.round((test.diagnostic()?.duration ?? 0) / 1000);
       if (part === undefined) evidence = { ...evidence, ...own };
       else if (state !== 'skipped')
@@ -155,7 +157,8 @@ async function main(): Promise<number> {
     const passed = !states.has('failed');
     // A suite whose tests were all skipped has neither passed nor failed.
     const isWhole = only.length === 0 && states.has('passed');
-    if (isWhole || !passed) record?.({ name, passed, seconds: seconds.get(name), ...evidence });
+    // After a mistyped part, no test is collected, and so there was no attempt.
+    if (isWhole || (!passed && hasTests)) record?.({ name, passed, seconds: seconds.get(name), ...evidence });
   }
   print('', ...summary(outcomes, seconds));
   return outcomes.some(({ state }) => state === 'failed') ? 1 : 0;
