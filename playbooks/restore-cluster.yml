@@ -182,6 +182,20 @@
       delay: 3
       when: is_first
 
+    - name: Read the revoked kubeconfigs
+      revoked_access: {state: listed}
+      register: restore_revoked
+
+    - name: Give the first control plane the revocations that the workers know
+      revoked_access:
+        state: noted
+        groups: "{{ ansible_play_hosts | map('extract', hostvars, ['restore_revoked', 'groups']) | flatten | unique }}"
+      when: is_first
+
+    - name: Revoke the kubeconfigs that were revoked after the backup
+      revoked_access: {}
+      when: is_first
+
     - name: Record the settings of the first control plane
       kubeadm_config:
         state: recorded
@@ -221,10 +235,17 @@
       debug:
         msg: >-
           The cluster has the state of {{ backup_opened.manifest.created }}.
-          Reinstall the lost control planes before they reach the network again, and run "hlb plan".
-          Kubeconfigs that were revoked after the backup work again: check "hlb kubeconfig --list"
+          Reinstall the lost control planes before they reach the network again, and run "hlb plan"
       run_once: true
       when: not ansible_check_mode
+
+    - name: Show that revoked kubeconfigs may work again
+      debug:
+        msg: No worker has survived that knows which kubeconfigs were revoked after the backup. Check "hlb kubeconfig --list"
+      run_once: true
+      when: >-
+        not ansible_check_mode
+        and hlb_cluster.workers | map('extract', hostvars, 'restore_host') | select('defined') | selectattr('state.joined') | list == []
 
     # A later key was only on the lost control planes, so nothing shows whether there was one.
     - name: Show that a retired encryption key may be in use again

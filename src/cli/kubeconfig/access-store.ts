@@ -16,7 +16,7 @@ import { err, ok, type Result } from '../../core/result.ts';
 import { parseGoJson } from '../../host/go-json.ts';
 import { quote, quoteAll } from '../../host/quote.ts';
 import { type AccessState, Issued, needlessKeys } from './access.ts';
-import { type Contact, type ControlPlane, kubectl, piped, runOn } from './control-planes.ts';
+import { type Contact, type ControlPlane, type Host, kubectl, piped, runOn } from './control-planes.ts';
 
 // Reads and writes the roles, the bindings and the record of certificates, through kubectl on a control plane.
 
@@ -130,5 +130,5 @@ export function recordCertificate(
 export const deleteBindings = (contact: ControlPlane, grants: readonly Grant[]): Promise<Result<string, string>> =>
   runOn(contact, [`${kubectl} ${quoteAll(deletionWords(grants))}`]);
 
-export const noteRevoked = (host: ControlPlane, groups: readonly string[]): Promise<Result<string, string>> =>
+export const noteRevoked = (host: Host, groups: readonly string[]): Promise<Result<string, string>> =>
   runOn(host, notingRevoked(groups));

@@ -21,9 +21,12 @@ export function firstOk<T, E>(attempts: readonly Promise<Result<T, E>>[]): Promi
   });
 }
 
-export interface ControlPlane {
+export interface Host {
   readonly name: string;
   readonly shell: Shell;
+}
+
+export interface ControlPlane extends Host {
   readonly clusterName: string;
   /** The URLs of its API server: at the address that the nodes use, and at the one that ssh uses. */
   readonly servers: readonly string[];
@@ -40,12 +43,20 @@ export interface Contact extends ControlPlane {
 
 export const controlPlanesPlay = describingPlay('{{ hlb_cluster.control_planes | map(attribute="name") | list }}');
 
-/** Lists the hosts of `controlPlanesPlay`, without connecting. */
-export async function controlPlanesOf(run: RunContext, play: Play): Promise<Result<readonly ControlPlane[], string>> {
+export const nodesPlay = describingPlay('{{ hlb_cluster.patterns.nodes }}');
+
+export interface Nodes {
+  readonly controlPlanes: readonly ControlPlane[];
+  readonly workers: readonly Host[];
+}
+
+/** Lists the hosts of one of these plays, without connecting. */
+export async function nodesOf(run: RunContext, play: Play): Promise<Result<Nodes, string>> {
   const hosts = await describedHosts(run, play);
   if (!hosts.ok) return hosts;
-  return ok(
-    hosts.value.map(({ cluster, node, reachedAt, shell }) => {
+  const controlPlanes = hosts.value
+    .filter(({ node }) => node.is_control_plane)
+    .map(({ cluster, node, reachedAt, shell }) => {
       const urlOf = (address: string): string => `https://${endpointText(address, cluster.api_port)}`;
       return {
         name: node.name,
@@ -54,8 +65,9 @@ export async function controlPlanesOf(run: RunContext, play: Play): Promise<Resu
         servers: [...new Set([node.node_address, reachedAt])].map(urlOf),
         vip: cluster.lb_placement === 'kube_vip' ? urlOf(cluster.vip_address) : undefined,
       };
-    }),
-  );
+    });
+  const workers = hosts.value.flatMap(({ node, shell }) => (node.is_control_plane ? [] : { name: node.name, shell }));
+  return ok({ controlPlanes, workers });
 }
 
 export const kubectl = `NO_PROXY='*' ${quoteAll(kubectlWords('/etc/kubernetes/admin.conf', []))}`;
@@ -113,10 +125,7 @@ export async function issueCertificate(
 }
 
 /** Runs commands until one fails, and returns their output. */
-export async function runOn(
-  { name, shell }: ControlPlane,
-  commands: readonly string[],
-): Promise<Result<string, string>> {
+export async function runOn({ name, shell }: Host, commands: readonly string[]): Promise<Result<string, string>> {
   const step = { script: commands.join(' &&\n'), fatal: false, timeoutMs: 90_000 };
   const session = await shell.session();
   const results = session.ok ? await session.value.run([step], { signal: shell.signal }) : session;

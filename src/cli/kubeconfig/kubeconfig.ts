@@ -17,10 +17,12 @@ import { clusterId, contextOfHost, emptyConfig, withContext } from './config-tex
 import {
   type Contact,
   type ControlPlane,
-  controlPlanesOf,
   controlPlanesPlay,
   findContact,
   issueCertificate,
+  type Nodes,
+  nodesOf,
+  nodesPlay,
 } from './control-planes.ts';
 import { destinationOf, freeName, saveContext } from './destination.ts';
 import type { KubeconfigOptions } from './options.ts';
@@ -44,7 +46,8 @@ const exitCodeOf: Readonly<Record<string, number>> = {
 
 /** Runs `hlb kubeconfig`. The private key is made here, and goes nowhere but into the kubeconfig. */
 export async function kubeconfig(options: KubeconfigOptions, system: System): Promise<number> {
-  const input = withOwnPlay(await loadInput([], options, system), 'hlb kubeconfig', controlPlanesPlay);
+  const playText = options.revoke === undefined ? controlPlanesPlay : nodesPlay;
+  const input = withOwnPlay(await loadInput([], options, system), 'hlb kubeconfig', playText);
   const user = options.revoke ?? options.name ?? userName();
   const diagnostics = options.list === true || options.revoke !== undefined ? [] : nameProblems(user);
   const say = (line: string): void => system.err.write(input.redactor.text(`${line}\n`));
@@ -52,11 +55,11 @@ export async function kubeconfig(options: KubeconfigOptions, system: System): Pr
   return readOnlyRun(setting, async ({ run, signal, refuse }) => {
     const [play] = input.playbooks.flatMap((playbook) => playbook.plays);
     if (play === undefined) throw new Error('The play of hlb kubeconfig was not read');
-    const controlPlanes = await controlPlanesOf(run, play);
-    if (!controlPlanes.ok) return refuse([problem('cli/nothing-to-ask', controlPlanes.error)]);
+    const nodes = await nodesOf(run, play);
+    if (!nodes.ok) return refuse([problem('cli/nothing-to-ask', nodes.error)]);
     const ended = new AbortController();
     const own = { user, options, system, say, signal: AbortSignal.any([signal, ended.signal]) };
-    const failure = await act(controlPlanes.value, own).finally(() => ended.abort());
+    const failure = await act(nodes.value, own).finally(() => ended.abort());
     if (failure === undefined || signal.aborted) return exitCodes.ok;
     const badInput = refuse([failure]);
     return exitCodeOf[failure.code] ?? badInput;
@@ -73,14 +76,15 @@ function nameProblems(user: string): readonly Diagnostic[] {
 }
 
 /** Returns why it failed. */
-async function act(controlPlanes: readonly ControlPlane[], setting: Setting): Promise<Diagnostic | undefined> {
-  const contact = await findContact(controlPlanes);
+async function act(nodes: Nodes, setting: Setting): Promise<Diagnostic | undefined> {
+  const contact = await findContact(nodes.controlPlanes);
   if (!contact.ok) {
     const help = 'hlb needs root on a control plane, to use its admin.conf. "hlb status" shows the cluster';
     return problem('cli/no-api-server', listed('kubectl reaches the API on no control plane', contact.error), help);
   }
   if (setting.options.list === true) return listAccess(contact.value, setting);
-  return (setting.options.revoke === undefined ? provide : revokeAccess)(contact.value, controlPlanes, setting);
+  if (setting.options.revoke !== undefined) return revokeAccess(contact.value, nodes, setting);
+  return provide(contact.value, nodes.controlPlanes, setting);
 }
 
 /** Checks the server and the file first, so that the cluster signs nothing in vain. */

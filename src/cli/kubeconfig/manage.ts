@@ -1,3 +1,4 @@
+import pLimit from 'p-limit';
 import { bindingName, grantsIn } from '../../cluster/certificates/access.ts';
 import type { Diagnostic } from '../../core/diagnostic.ts';
 import type { System } from '../../system/system.ts';
@@ -5,7 +6,7 @@ import { problem } from '../problem.ts';
 import { deleteBindings, noteRevoked, readAccess } from './access-store.ts';
 import { accessLines, rightsText, untilText } from './access-text.ts';
 import { accessIn, type AccessState, isGroupOfHlb, otherBindings } from './access.ts';
-import type { Contact, ControlPlane } from './control-planes.ts';
+import type { Contact, Nodes } from './control-planes.ts';
 import type { KubeconfigOptions } from './options.ts';
 
 export interface Setting {
@@ -34,10 +35,12 @@ export async function listAccess(contact: Contact, { options, system }: Setting)
   return undefined;
 }
 
+const hostsAtOnce = 50;
+
 /** Runs `hlb kubeconfig --revoke`. Returns why it failed, or what access remains. */
 export async function revokeAccess(
   contact: Contact,
-  controlPlanes: readonly ControlPlane[],
+  { controlPlanes, workers }: Nodes,
   { user, system, say }: Setting,
 ): Promise<Diagnostic | undefined> {
   const before = await readAccess(contact, system.clock.now());
@@ -60,18 +63,17 @@ export async function revokeAccess(
   // A backup may also have bindings that somebody has deleted with kubectl, among them that of an earlier hlb.
   const recorded = issued.flatMap(({ groups }) => groups.filter(isGroupOfHlb));
   const groups = new Set([bindingName('admin', user), ...grants.map(({ group }) => group), ...recorded]);
-  const notes = await Promise.all(controlPlanes.map((host) => noteRevoked(host, [...groups])));
+  const notes = await pLimit(hostsAtOnce).map([...controlPlanes, ...workers], (host) => noteRevoked(host, [...groups]));
   const unnoted = notes.flatMap((one) => (one.ok ? [] : one.error));
   const after = await readAccess(contact, system.clock.now());
   if (!after.ok) return unreadable(after.error);
   const remaining = remainingAccess(user, before.value, after.value);
   if (remaining !== undefined) return remaining;
-  if (unnoted.length === notes.length) {
+  if (!notes.slice(0, controlPlanes.length).some((one) => one.ok)) {
     const message = listed('A restore would undo the revocation, because no control plane has stored it', unnoted);
     return problem('cli/access-remains', message, 'Correct that, and run the command again');
   }
-  if (unnoted.length > 0)
-    say(`warning: ${listed('only the other control planes have stored it for a restore', unnoted)}`);
+  if (unnoted.length > 0) say(`warning: ${listed('only the other nodes have stored it for a restore', unnoted)}`);
   return undefined;
 }
 

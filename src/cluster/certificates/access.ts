@@ -10,7 +10,7 @@ export type Role = (typeof roleNames)[number];
 
 export const bindingName = (role: Role, user: string): string => `hlb:${role}:${user}`;
 
-/** Lists the groups that were revoked, one a line. It is on every control plane, where a restore of etcd leaves it alone. */
+/** Lists the groups that were revoked, one a line. Every node has it, so it outlasts a restore and the loss of all control planes. */
 export const revokedGroupsFile = `${hlbDirectory}/revoked-groups`;
 
 /** A ClusterRoleBinding, or a RoleBinding if it has a namespace. */

@@ -15,7 +15,7 @@ export default async function (cluster: Cluster): Promise<void> {
     await asRoot(cluster, 'cp1', 'delete clusterrolebinding hlb:view:dora dora-deploys --ignore-not-found');
     await asRoot(cluster, 'cp1', 'delete configmap hlb-access --namespace=kube-system --ignore-not-found');
     await asRoot(cluster, 'cp1', 'delete clusterrole hlb:view hlb:view-cluster --ignore-not-found');
-    for (const host of standard.control) await cluster.ok(host, `rm -f ${revokedGroupsFile}`);
+    for (const host of [...standard.control, ...standard.workers]) await cluster.ok(host, `rm -f ${revokedGroupsFile}`);
   });
   const exits = async (code: number, words: string): Promise<string> => {
     const ran = await hlb(...words.split(' '));

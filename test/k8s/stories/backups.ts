@@ -1,6 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
+import { revokedGroupsFile } from '../../../src/cluster/certificates/access.ts';
 import { namespace } from '../../clients/workload.ts';
 import { type Cluster, reinstall } from '../../rig/cluster.ts';
 import type { Hosts } from '../../rig/inventory-of.ts';
@@ -106,8 +107,11 @@ const restoreCluster: Story = {
     await kubectl(cluster, 'cp1', `create secret generic ${secret} --from-literal=word=kept`);
     const stored = await cluster.etcdctl('cp1', `get /registry/secrets/default/${secret}`);
     expect(stored.stdout).toContain('k8s:enc:');
+    for (const name of ['remains', 'departs'])
+      expect((await hlb(['kubeconfig', '--name', name, '-o', `${name}.conf`])).code).toBe(0);
     const key = await newKey();
     const backup = await backUp(key);
+    expect((await hlb(['kubeconfig', '--revoke', 'departs'])).code).toBe(0);
     const args = ['-e', `backup_identity=${key.file}`];
     const refusesAltered = async (text: string, script: string): Promise<unknown> =>
       refuses(text, playbook, ...args, '-e', `snapshot=${await altered(backup, key, script)}`);
@@ -142,6 +146,9 @@ const restoreCluster: Story = {
       expect(atob(await kubectl(cluster, host, words)), host).toBe('kept');
     }
     expect(await workloadOn(cluster, 'w1')).toEqual(expect.arrayContaining([...workload]));
+    const bindings = 'get clusterrolebindings hlb:admin:remains hlb:admin:departs --ignore-not-found -o name';
+    expect(await kubectl(cluster, 'cp4', bindings)).toMatch(/^\S+:remains\n$/);
+    for (const host of rebuilt.control) await cluster.ok(host, `grep -q departs ${revokedGroupsFile}`);
 
     await listHosts(cluster.lab, { ...standard, control: [...standard.control, 'cp4'] });
     await changes('replace-control-plane.yml', '--limit', 'cp4');

@@ -26,6 +26,18 @@
   include_tasks: forget.yml
   when: hlb_survey.has_api and not join_node.belongs
 
+# A restore repeats the revocations, also after all nodes have been replaced.
+- name: Read the revoked kubeconfigs
+  revoked_access: {state: listed}
+  delegate_to: "{{ hlb_survey.contact }}"
+  run_once: true
+  register: join_revoked
+  when: false in ansible_play_batch | map('extract', hostvars, ['join_node', 'joined']) | list
+
+- name: Note the revoked kubeconfigs
+  revoked_access: {state: noted, groups: "{{ join_revoked.groups }}"}
+  when: not join_node.joined and join_revoked.groups | length > 0
+
 - name: Create a token and a certificate key for the join
   kubeadm_token:
     ttl: 30m
@@ -43,19 +55,6 @@
   vars:
     encryption_source: "{{ hlb_survey.contact }}"
   when: hlb_node.is_control_plane and not join_node.joined
-
-# A restore repeats the revocations, also after all control planes have been replaced.
-- name: Give a control plane the list of revoked kubeconfigs
-  when: hlb_node.is_control_plane and not join_node.joined
-  block:
-    - name: Read the revoked kubeconfigs
-      revoked_access: {state: listed}
-      delegate_to: "{{ hlb_survey.contact }}"
-      register: join_revoked
-
-    - name: Note the revoked kubeconfigs
-      revoked_access: {state: noted, groups: "{{ join_revoked.groups }}"}
-      when: join_revoked.groups | length > 0
 
 - name: Join the cluster
   kubeadm_join:

@@ -17,7 +17,7 @@ const params = z.strictObject({
   state: withDefault(
     choice(['enforced', 'listed', 'noted']),
     'enforced',
-    '`enforced` deletes the bindings. `listed` only returns the groups, and `noted` gives them to a new control plane',
+    '`enforced` deletes the bindings. `listed` only returns the groups, and `noted` gives them to a new node',
   ),
   groups: withDefault(list(text()), [], 'With `noted`: the groups that `listed` has returned'),
 });
