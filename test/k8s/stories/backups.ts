@@ -85,6 +85,7 @@ const scheduleBackups: Story = {
       await cluster.ok('cp1', 'rm /root/no-shipping; test ! -e /var/lib/hlb/scheduled-backup');
       await changes(playbook, ...args);
       expect(await due()).toBe('No pending changes.\n');
+      expect((await succeeds('due.yml', ...args)).text).toContain('only one key opens the backups');
     } finally {
       await succeeds(playbook, '-e', 'backup_hours=0');
     }
