@@ -118,6 +118,9 @@ export const isServedLine = (line: string): boolean => servedLine.test(line);
 const heading = '# Written by hlb from the settings lb_* of the inventory. "hlb plan" reports hand edits.';
 const earlierHeading = '# Written by hlb. Changes by hand are seen as a difference and replaced.';
 
+export const isWrittenByHlb = (text: string): boolean =>
+  text.split('\n').some((line) => line === heading || line === earlierHeading);
+
 export const hasEarlierDefaults = (text: string): boolean => text.split('\n').includes(earlierHeading);
 
 /** Returns the addresses where the clients reach the API, in a text that `renderConfig` has written. */

@@ -22,6 +22,7 @@ import type { Seen } from '../../../modules/contract/define.ts';
 import { bool, required, withDefault } from '../../../modules/contract/params.ts';
 import { plan, refuse } from '../../../modules/contract/plan.ts';
 import { clusterParam, computed, nodeParam } from '../../model/params.ts';
+import { isWrittenByHlb } from '../haproxy/config.ts';
 import { kubeVipManifest } from '../host/start-files.ts';
 import { defineStep } from '../../model/step.ts';
 
@@ -86,7 +87,7 @@ function hostOf(p: Params, seen: Seen): MovingHost {
         ? [hostOfEndpoint(p.cluster.endpoint)]
         : [...new Set(seen(resolve).stdout.match(/^\S+/gm) ?? [])],
     listening: portsOf(p).filter((one) => seen(port(one)).listeners.length > 0),
-    hasOwnBalancer: balancerConfigs.some((one) => fileText(seen(one))?.includes('# Written by hlb.') === true),
+    hasOwnBalancer: balancerConfigs.some((one) => isWrittenByHlb(fileText(seen(one)) ?? '')),
     kubeVip: fileText(seen(kubeVip)),
     isAnnounced: p.announced,
     endpointProblem: endpointQueries(p)
