@@ -1,6 +1,6 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import type { Module } from '../../../src/modules/contract/define.ts';
 import { Case, runCase } from '../../../src/modules/testing/api.ts';
@@ -9,14 +9,13 @@ import { project, readPage } from './pages.ts';
 /** The module that the guide writes does what the cases beside it say. */
 
 const { fences } = readPage('docs/guide/writing-a-module.md');
-// Inside of the project, so that zod is found.
-const folder = mkdtempSync(join(import.meta.dirname, '.module-'));
-afterAll(() => rmSync(folder, { recursive: true }));
 
 async function moduleOf(text: string): Promise<Module> {
+  // Inside of the project, so that zod is found.
+  const folder = mkdtempSync(join(import.meta.dirname, '.module-'));
   const path = join(folder, 'login_banner.ts');
   writeFileSync(path, text.replaceAll("from 'hlb/module'", `from '${project}/src/modules/contract/api.ts'`));
-  const loaded: { readonly default: Module } = await import(path);
+  const loaded: { readonly default: Module } = await import(path).finally(() => rmSync(folder, { recursive: true }));
   return loaded.default;
 }
 
